@@ -57,19 +57,6 @@ def find_linked_files(page: Path, text: str) -> list[Path]:
     return files
 
 
-def find_moved_pages() -> dict[Path, Path]:
-    """Released pages that are now part of another, each with that page."""
-    pages = [page.relative_to(ROOT) for page in sorted(ROOT.glob("docs/*.md"))]
-    return {page: find_linked_files(page, read_page(page))[0] for page in pages if "\nMoved to [" in read_page(page)}
-
-
-def write_redirects(settings: Path) -> None:
-    with settings.open("a", encoding="utf-8") as file:
-        file.write("\n[output.html.redirect]\n")
-        for former, page in find_moved_pages().items():
-            file.write(f'"/{former.with_suffix(".html")}" = "{page.stem}.html"\n')
-
-
 def write_sources(folder: Path) -> None:
     """Files keep their paths, so the links between them need no change."""
     pages = [FRONT_PAGE, CONTENTS]
@@ -90,15 +77,12 @@ def write_sources(folder: Path) -> None:
 
 def find_dead_links(book: Path) -> list[str]:
     pages = {path: path.read_text(encoding="utf-8") for path in sorted(book.rglob("*.html"))}
-    anchors = pages | {
-        book / former.with_suffix(".html"): pages[book / page.with_suffix(".html")] for former, page in find_moved_pages().items()
-    }
     dead = []
     for path, html in pages.items():
         for link in re.findall(r'<\w[^<>]* (?:href|src)="([^"]*)"', html):
             url = urlsplit(unquote(unescape(link)))
             target = (path.parent / url.path).resolve() if url.path else path
-            has_anchor = not url.fragment or f' id="{url.fragment}"' in anchors.get(target, "")
+            has_anchor = not url.fragment or f' id="{url.fragment}"' in pages.get(target, "")
             if not url.scheme and not (target.is_file() and has_anchor):
                 dead.append(f"{path.relative_to(book).with_suffix('.md')}: {link}")
     return dead
@@ -107,7 +91,6 @@ def find_dead_links(book: Path) -> list[str]:
 def build(work: Path) -> Path:
     shutil.copytree(ROOT / "ops/book", work, copy_function=shutil.copyfile)
     write_sources(work / "src")
-    write_redirects(work / "book.toml")
     environment = os.environ | {"MDBOOK_LOG": "warn"}
     result = subprocess.run([find_mdbook(), "build", work], env=environment, stderr=subprocess.PIPE, text=True, check=False)
     # mdBook only warns of text that it takes for an HTML tag and hides.

@@ -1,4 +1,4 @@
-//! Looks passwords up in a list of breached passwords. The list is a file on this host that `passquorum breaches
+//! Looks passwords up in a list of breached passwords. The list is a file on this host that `passquorum password breach
 //! build` makes from a published list. No outside service is ever contacted.
 //!
 //! The file is opened for each lookup, so it can be replaced at any time. [`passquorum_rules::breaches`] has its format.

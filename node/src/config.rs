@@ -59,7 +59,7 @@ pub struct NodeConfig {
     /// before it is gone.
     pub drain: Duration,
     pub timing: RaftTiming,
-    /// Without a choice the log is in sled below feature level 7, and in the journal from then on.
+    /// Without a choice the log is in the journal.
     pub engine: Option<StorageEngine>,
     /// What this node does about other nodes by itself while it leads.
     pub voters: VoterPolicy,

@@ -2,7 +2,7 @@
 # docs/ansible.md explains each variable.
 passquorum:
   vars:
-    passquorum_package: /srv/packages/passquorum_0.5.0_amd64.deb
+    passquorum_package: /srv/packages/passquorum_0.6.0_amd64.deb
     passquorum_site_url: https://pw.corp.example
     passquorum_settings:
       site:

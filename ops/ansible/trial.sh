@@ -3,7 +3,7 @@
 #
 #   ops/ansible/trial.sh FOLDER OLD NEW
 #
-# OLD and NEW are two releases, each a .deb or a program. FOLDER keeps the hosts' image and the logs.
+# OLD is the previous release and NEW this one, each a .deb or a program. FOLDER keeps the hosts' image and the logs.
 # It needs root, ansible-playbook, and the packages debootstrap, systemd-container, openssh-client and jq.
 set -euo pipefail
 
@@ -160,6 +160,8 @@ echo 'passquorum_tie_breaker: true' >"$state/host_vars/n3.yml"
 set_variable passquorum_backup "{recipient: $(on n1 passquorum backup keygen backup.key), every: 12h, keep: 3, history: true}"
 set_variable passquorum_package "$state/new.deb"
 level=$(on n2 passquorum status --json | jq .level)
+refuses 'a rolling upgrade begins only from level' below-floor -e "{passquorum_floor_level: $((level + 1))}"
+if grep -q ' changed=[1-9]' "$logs/below-floor.log"; then fail 'a realm below the floor was changed'; fi
 succeeds upgrade
 expect 'upgrade status --json' ".level == $level and all(.nodes[]; .supports.version == \"$(dpkg-deb -f "$state/new.deb" Version)\")"
 expect 'config show' '.general.organisation == "First"'

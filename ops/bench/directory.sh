@@ -72,12 +72,12 @@ PASSQUORUM_DIR=$data "$bin" run > "$work/node.log" 2>&1 &
 node_pid=$!
 for _ in $(seq 1 200); do curl -sfk "$site/ready" >/dev/null && break; sleep 0.1; done
 connect() { # alias, address, base, domain, authorities
-  echo Svc-Passw0rd-sspr1 | pq connection set --alias "$1" --server "ldaps://$2" --base "$3" --authorities "$5" \
-    --bind-name "svc-sspr@$4" --json >/dev/null
+  echo Svc-Passw0rd-sspr1 | pq connection set --domain "$1" --server "ldaps://$2" --base "$3" --authorities "$5" \
+    --account "svc-sspr@$4" --json >/dev/null
 }
 connect CORP 127.0.0.61 $base corp.example.test "$first/tls/ca.crt"
 connect AWAY 127.0.0.62 DC=away,DC=example,DC=test away.example.test "$second/tls/ca.crt"
-pq policy add --name Crowd --alias CORP --ou "OU=Crowd,$base" >/dev/null
+pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base" >/dev/null
 
 # --- both sides -----------------------------------------------------------------------------------------------------
 now_ms() { date +%s%3N; }
@@ -130,7 +130,7 @@ both "$measure" --argjson users "$(jq .users <<<"$counted")" --argjson peer_user
     policies: $policies}' --argjson policies "$(jq -c '[.policies[] | [.name, .users]]' <<<"$counted")"
 }
 lists lists
-pq policy add --name Nested --alias CORP --group "$nested" >/dev/null
+pq policy add --name Nested --domain CORP --group "$nested" >/dev/null
 lists lists_and_a_nested_group "(memberOf:1.2.840.113556.1.4.1941:=$nested)"
 
 names() { # measure, how a name is written

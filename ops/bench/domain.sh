@@ -48,9 +48,9 @@ start_served_realm() {
     run_node $n
   done
   wait_for 'all nodes vote' all_vote
-  echo Svc-Passw0rd-sspr1 | pq 1 connection set --alias CORP --server "ldaps://$controller" --base "$base" \
-    --authorities "$domain/tls/ca.crt" --bind-name svc-sspr@corp.example.test --json >/dev/null
-  pq 1 policy add --name Crowd --alias CORP --group "CN=Served,OU=Crowd,$base" >/dev/null
+  echo Svc-Passw0rd-sspr1 | pq 1 connection set --domain CORP --server "ldaps://$controller" --base "$base" \
+    --authorities "$domain/tls/ca.crt" --account svc-sspr@corp.example.test --json >/dev/null
+  pq 1 policy add --name Crowd --domain CORP --group "CN=Served,OU=Crowd,$base" >/dev/null
   authority=$work/node-1/keys/authority.crt
   start_balancer 127.0.0.1:24601 127.0.0.1:24602 127.0.0.1:24603
 }

@@ -36,7 +36,7 @@ load_pid=$!
 turn=0
 until is_gone "$load_pid"; do
   begin=$(date +%s%3N)
-  pq 1 person erase "crowd$((5 + turn % 28))" --yes >/dev/null
+  pq 1 user erase "crowd$((5 + turn % 28))" --yes >/dev/null
   echo $(($(date +%s%3N) - begin)) >> "$work/erasures"
   turn=$((turn + 1))
 done

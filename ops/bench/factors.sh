@@ -91,6 +91,6 @@ apply_preset() { # standard or migration
     until=$(date --date '+30 days' '+"%F"')
     methods+=(questions)
   fi
-  pq 1 policy add --name Preset --alias CORP --group "CN=Served,OU=Crowd,$base" --preset standard >/dev/null
+  pq 1 policy add --name Preset --domain CORP --group "CN=Served,OU=Crowd,$base" --preset standard >/dev/null
   edit_config --argjson until "$until" '.policies |= [.[1] + (.[0] | { id, qa }) | .methods.questions_until = $until]'
 }

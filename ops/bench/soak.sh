@@ -28,7 +28,7 @@ finalise() { wait_for 'the upgrade is finished' pq upgrade finalise; }
 restart_follower() { restart TERM "$1"; }
 kill_leader() { restart KILL "$1"; }
 join_a_node() { join_and_leave "$(our_leader)"; }
-rotate_keys() { pq keys rotate; }
+rotate_keys() { pq key rotate; }
 slow_disk() {
   timeout $((seconds / 2)) bash -c 'while :; do dd if=/dev/zero of="$0" bs=8M count=32 oflag=dsync status=none; done' "$work/ballast" || true
   rm -f "$work/ballast"

@@ -25,11 +25,11 @@ pq init --name node-1 --site-address "${site#https://}" --cluster-address 127.0.
 "$bin" run --dir "$work/node" >"$work/node.log" 2>&1 &
 node_pid=$!
 curl -sfk --retry 30 --retry-all-errors --retry-delay 1 "$site/ready" >/dev/null
-pq connection set --alias CORP --server ldaps://127.0.0.61 --base $base --authorities "$work/domain/tls/ca.crt" \
-  --bind-name svc-sspr@corp.example.test <<<Svc-Passw0rd-sspr1
-pq policy add --name Everyone --alias CORP --ou $base
-pq access set --site helpdesk --alias CORP --group "CN=SSPR-Helpdesk,OU=Svc,$base"
-pq access set --site admin --alias CORP --group "CN=SSPR-Admins,OU=Svc,$base"
+pq connection set --domain CORP --server ldaps://127.0.0.61 --base $base --authorities "$work/domain/tls/ca.crt" \
+  --account svc-sspr@corp.example.test <<<Svc-Passw0rd-sspr1
+pq policy add --name Everyone --domain CORP --ou $base
+pq access set --site helpdesk --domain CORP --group "CN=SSPR-Helpdesk,OU=Svc,$base"
+pq access set --site admin --domain CORP --group "CN=SSPR-Admins,OU=Svc,$base"
 
 page=$work/page
 field() { grep -o "name=\"$1\" value=\"[^\"]*" "$page" | head -1 | sed 's/.*value="//'; }

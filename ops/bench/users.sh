@@ -60,8 +60,8 @@ set_up() {
         -addext subjectAltName=IP:127.0.0.1 -keyout - >"$work/directory.pem" 2>/dev/null
     start_directory 1
     start_realm 3
-    pq connection set --alias CORP --server "ldaps://$directory" --base $base --authorities "$work/ca.crt" --bind-name bench <<<any
-    pq policy add --name Crowd --alias CORP --ou "OU=Crowd,$base"
+    pq connection set --domain CORP --server "ldaps://$directory" --base $base --authorities "$work/ca.crt" --account bench <<<any
+    pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base"
     # No user is due for an email.
     pq mail set --server 127.0.0.1:24625 --security none --sender bench@corp.example.test </dev/null
     pq config export "$work/config.json"
@@ -91,11 +91,11 @@ measure_resets() { # first user
     note reset_p99_ms "$(jq .step_p99_ms <<<"$resets")"
 }
 
-has_run() { pq tasks show --json | jq -e --arg task "$1" 'all(.tasks[] | select(.task == $task); (.asked | not) and .run.ended_at != null)'; }
+has_run() { pq realm task show --json | jq -e --arg task "$1" 'all(.tasks[] | select(.task == $task); (.asked | not) and .run.ended_at != null)'; }
 time_task() { # task, prefix of the figure
-    pq tasks run "$1" >/dev/null
+    pq realm task run "$1" >/dev/null
     until has_run "$1" >/dev/null; do sleep 1; done
-    note "${2:-}${1//-/_}_ms" "$(pq tasks show --json | jq --arg task "$1" '[.tasks[] | select(.task == $task) | .run | .ended_at - .begun_at] | max')"
+    note "${2:-}${1//-/_}_ms" "$(pq realm task show --json | jq --arg task "$1" '[.tasks[] | select(.task == $task) | .run | .ended_at - .begun_at] | max')"
 }
 resident_mb() { for pid in "${our_pid[@]}"; do rss_mb "$pid"; done | sort -n | tail -1; }
 
@@ -115,7 +115,7 @@ measure_invitations() {
 measure_tasks() {
     local task
     for task in statistics password-expiry password-age registration; do time_task $task; done
-    pq tasks show --json | jq -e --argjson size "$size" '.statistics.policies[] | select(.name == "Crowd") | .can_reset == $size' >/dev/null
+    pq realm task show --json | jq -e --argjson size "$size" '.statistics.policies[] | select(.name == "Crowd") | .can_reset == $size' >/dev/null
 }
 
 measure_dashboard() {
@@ -184,7 +184,7 @@ measure_catch_up() {
 measure_backup() {
     timed backup_ms pq backup "$work/backup" --recipient "$recipient"
     timed verify_ms pq backup verify "$work/backup" --key "$work/backup.key"
-    timed restore_ms pq restore "$work/backup" --key "$work/backup.key" --dir "$work/restored" --name restored \
+    timed restore_ms pq backup restore "$work/backup" --key "$work/backup.key" --dir "$work/restored" --name restored \
         --cluster-address 127.0.0.1:24591 --site-address 127.0.0.1:24491 </dev/null
     rm -r "$work/backup" "$work/restored"
 }

@@ -10,7 +10,7 @@
 #   RIG_LISTEN=127.0.0.1:18443   where browsers connect
 #   RIG_PLAIN=127.0.0.1:18080    where they connect without TLS
 #   RIG_NODES="127.0.0.1:8443 127.0.0.1:8444 127.0.0.1:8445"   address:port of each node's sites
-#   RIG_NODE_NAMES="node-1.passquorum node-2.passquorum node-3.passquorum"   what the certificate of each must name, if not what the
+#   RIG_NODE_NAMES="node.passquorum node.passquorum perimeter.passquorum"   what the certificate of each must name, if not what the
 #                                settings say
 #   RIG_NODE_CA=FILE             the authority that the nodes' certificates are checked against
 #   RIG_CONNECTIONS=2000         how many it holds

@@ -33,8 +33,6 @@ from jsonschema.exceptions import RefResolutionError, SchemaError
 PATIENCE = 60  # seconds for a leader to be found
 NOBODY = "00000000-0000-4000-8000-00000000abcd"
 NO_NODE = 999999
-# The operations whose answers show something that the released document lacks, because a recipe has used it.
-USES_SOMETHING_NEW = set()
 METHODS = ("get", "put", "post", "patch", "delete")
 KEYS = {
     "document": {"openapi", "info", "servers", "security", "tags", "paths", "webhooks", "components"},
@@ -270,7 +268,7 @@ class Driver:
         shown = {name: value for name, value in headers.items() if name != "Authorization"}
         sent = f"{operation.method} {target} {shown} {(raw or b'')[:300]!r}"
         self.judge(self.document, operation, answer, sent)
-        if operation.id in self.released.operations.keys() - USES_SOMETHING_NEW:
+        if operation.id in self.released.operations:
             self.judge(self.released, self.released.operations[operation.id], answer, f"{sent}, by a client of the release")
         self.seen[operation.id].append(answer.status)
         return answer, unsure, sent

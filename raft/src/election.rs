@@ -20,7 +20,6 @@
 //! simulation can repeat a run.
 
 pub(crate) mod leadership;
-mod older_peers;
 mod tie_breaker;
 mod transfer;
 mod voting;

@@ -165,7 +165,7 @@ pub(crate) enum ProposeResponse {
     Busy,
     /// Nothing was done: the realm's current feature level, which is given, does not allow it.
     LevelTooLow(FeatureLevel),
-    /// Nothing was done: a site learner has a newer copy. Programs below feature level 11 never get this answer.
+    /// Nothing was done: a site learner has a newer copy.
     RolledBack,
 }
 
@@ -179,8 +179,7 @@ pub(crate) enum GatewayResponse {
     Busy,
     /// Nothing was done: the voter cannot serve now.
     NotNow,
-    /// The step has run, but its answer cannot be sent. Earlier releases cannot read this, and so also take the outcome
-    /// as unknown.
+    /// The step has run, but its answer cannot be sent.
     TooLarge,
 }
 
@@ -215,7 +214,7 @@ pub(crate) struct PreVoteResponse(pub(crate) bool);
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AddressAnnouncement(pub(crate) HostPort);
 
-/// The nodes that the receiver is to dial, with their addresses. From feature level 10.
+/// The nodes that the receiver is to dial, with their addresses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ReachRequest(pub(crate) Vec<(NodeId, String)>);
 
@@ -244,7 +243,7 @@ pub(crate) struct RenewalRequest {
     pub(crate) actor: Actor,
 }
 
-/// The sender has completed this phase of the CA's replacement. From feature level 9.
+/// The sender has completed this phase of the CA's replacement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CaConfirmation {
     pub(crate) version: u64,
@@ -297,7 +296,6 @@ pub(crate) enum MembershipChange {
         to: FeatureLevel,
         actor: Actor,
     },
-    /// Programs below feature level 9 do not know it.
     Roles {
         change: RoleChange,
         removal: RemovalMode,

@@ -174,8 +174,4 @@ impl Workload for HistoryWorkload {
             }
         })
     }
-
-    fn needs_newest_level(&self) -> bool {
-        true
-    }
 }

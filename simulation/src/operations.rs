@@ -49,7 +49,7 @@ impl Workload for BackgroundTasks {
             );
             loop {
                 // With a signer, an upgrade would wait for the nodes' shared name, which simulated certificates lack.
-                if cluster.local_state().level() == FeatureLevel::CURRENT {
+                if cluster.local_state().level() >= FeatureLevel::FLOOR {
                     cluster.set_certificate_signer(Arc::<SimulatedCa>::clone(&ca));
                 }
                 sleep(Duration::from_secs(1)).await;
@@ -57,10 +57,6 @@ impl Workload for BackgroundTasks {
                 cluster.board().set_ready(cluster.status().quorum);
             }
         })
-    }
-
-    fn needs_newest_level(&self) -> bool {
-        true
     }
 }
 

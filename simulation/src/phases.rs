@@ -117,9 +117,7 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
     if !matches!(created, Some(Ok(_))) {
         return Err(late("the realm was not made"));
     }
-    if stage.surroundings.guests.iter().any(|guest| guest.needs_newest_level()) {
-        raise(&first, deadline).await.ok_or_else(|| late("the feature level did not rise"))?;
-    }
+    raise(&first, stage.plan.level, deadline).await.ok_or_else(|| late("the feature level did not rise"))?;
     let mut roles = vec![NodeRole::Voter; stage.plan.voters - 1];
     roles.extend(stage.plan.learners.0.then_some(NodeRole::SiteLearner));
     roles.extend(stage.plan.learners.1.then_some(NodeRole::DmzLearner));
@@ -145,13 +143,17 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
     }
 }
 
-/// Raises a realm with one node to the newest feature level.
-async fn raise(first: &SimulatedNode, deadline: Instant) -> Option<()> {
+/// Raises a realm with one node to the floor or to the current level.
+async fn raise(first: &SimulatedNode, level: FeatureLevel, deadline: Instant) -> Option<()> {
     while Instant::now() < deadline {
-        let raised = first.run_job(|ports| async move { ports.cluster.finalise_upgrade(Actor::Realm).await });
-        if let Ok(Ok(level)) = raised.await
-            && level == FeatureLevel::CURRENT
-        {
+        let raised = first.run_job(move |ports| async move {
+            if level == FeatureLevel::FLOOR {
+                ports.cluster.raise_to_floor().await
+            } else {
+                ports.cluster.finalise_upgrade(Actor::Realm).await
+            }
+        });
+        if matches!(raised.await, Ok(Ok(reached)) if reached == level) {
             return Some(());
         }
         sleep(CHECK_INTERVAL).await;

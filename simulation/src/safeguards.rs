@@ -1,4 +1,4 @@
-//! Tries the safeguards of feature level 8 with commands. Each step of a trial goes through any node, so crashes, snapshots and new leaders
+//! Tries the safeguards with commands. Each step of a trial goes through any node, so crashes, snapshots and new leaders
 //! come between them.
 
 use crate::context::node::{SimPorts, Workload};
@@ -38,10 +38,6 @@ impl Workload for SafeguardWorkload {
                 join(of_users, carry_out(&stage, &mut rng, safeguards_hold::of_radius_server())).await;
             }
         })
-    }
-
-    fn needs_newest_level(&self) -> bool {
-        true
     }
 }
 

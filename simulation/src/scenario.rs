@@ -6,6 +6,7 @@
 use crate::injected_bug::InjectedBug;
 use crate::link_pattern::LinkPattern;
 use passquorum_domain::planted::PlantedBug;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_raft::RaftTuning;
 use passquorum_raft::planted::RaftBug;
 use rand::rngs::SmallRng;
@@ -85,6 +86,8 @@ pub struct Scenario {
     pub seed: u64,
     /// The planted bug.
     pub plant: Option<InjectedBug>,
+    /// The realm's feature level: the floor or the current one.
+    pub level: FeatureLevel,
     /// The number of voters at the start.
     pub voters: usize,
     /// Whether a site learner joins, and whether a DMZ node does.
@@ -131,7 +134,7 @@ pub struct Scenario {
     pub at_leader: f64,
     /// Whether the nodes mirror the state into the directory, while administrators change it.
     pub mirror: bool,
-    /// Whether the safeguards of feature level 8 are on.
+    /// Whether the safeguards are on.
     pub safeguards: bool,
     /// The number that decides on the guests: users, history stores or none.
     pub theme: u64,
@@ -223,6 +226,7 @@ impl Scenario {
         let mut plan = Self {
             seed,
             plant: None,
+            level: if seed % 7 < 3 { FeatureLevel::FLOOR } else { FeatureLevel::CURRENT },
             voters: if rng.random_bool(0.7) { 3 } else { 5 },
             learners: (rng.random_bool(0.25), rng.random_bool(0.25)),
             tick: ms(*[2, 4, 5, 10].choose(&mut rng).unwrap_or(&5)),

@@ -1,9 +1,9 @@
 //! Simulated users and attackers who use the sites during faults. Users register, reset and change passwords, unlock accounts, and
 //! repeat requests without an answer. Attackers guess at several nodes at once and replay old forms with old cookies. Meanwhile users
-//! in the directory swap their names, leave, and are replaced by others with the same name. In realms at the newest feature level some
+//! in the directory swap their names, leave, and are replaced by others with the same name. Some
 //! users leave a task early, and an attacker tries to continue it.
 //!
-//! Half of the runs with users have a realm at the first feature level. The other realms are at the newest one and send email. There a
+//! Half of the runs with users have a realm that sends email. There a
 //! code by email or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead,
 //! [`offline_reset`] with laptops, or try their earlier passwords; or administrators respond to a [`breach`].
 //!
@@ -266,10 +266,6 @@ impl Workload for UserWorkload {
             invariant::no_secret_at_rest::check(node.id, &node.disk())?;
         }
         Ok(())
-    }
-
-    fn needs_newest_level(&self) -> bool {
-        self.sites.post.is_some()
     }
 
     fn has_users(&self) -> bool {

@@ -10,5 +10,5 @@ mod fakes;
 async fn main() -> std::io::Result<()> {
     let port = std::env::args().nth(1).and_then(|port| port.parse().ok()).unwrap_or(8089);
     let listener = tokio::net::TcpListener::bind(("127.0.0.1", port)).await?;
-    axum::serve(listener, fakes::World::raised().node("preview")).await
+    axum::serve(listener, fakes::World::new().node("preview")).await
 }

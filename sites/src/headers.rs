@@ -131,7 +131,7 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
         let other_cookies_len =
             response.headers().get_all(header::SET_COOKIE).iter().map(HeaderValue::len).sum();
         let flash_redirect = is_form
-            .then(|| flash::redirect_with_error(&app, &request_context, &error, other_cookies_len))
+            .then(|| flash::redirect_with_error(&request_context, &error, other_cookies_len))
             .flatten();
         let mut page =
             flash_redirect.unwrap_or_else(|| view::render_error_page(&app, &request_context, &error));

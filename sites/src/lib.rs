@@ -17,6 +17,7 @@ pub mod api;
 pub mod helpdesk;
 
 pub mod extract;
+mod floor;
 #[doc(hidden)]
 pub mod fuzzing;
 mod headers;
@@ -30,6 +31,7 @@ pub mod view;
 
 pub use crate::extract::path_prefix::mount_under_prefix;
 pub use crate::extract::source::{LocalOperator, PeerAddress};
+pub use crate::floor::FloorGate;
 pub use crate::headers::{add_security_headers as guard_headers, page_response};
 pub use crate::staff::{RouteAccess, StaffRoute};
 pub use crate::static_files::static_routes as built_in_files;

@@ -2,7 +2,7 @@
 // domain controllers run. Without it the list stays as it is, and the node checks the password when the form is sent.
 
 let loading;
-const load = () => (loading ??= WebAssembly.instantiateStreaming(fetch(new URL("rules.wasm?v=2d1d4f45a66bb375", import.meta.url))));
+const load = () => (loading ??= WebAssembly.instantiateStreaming(fetch(new URL("rules.wasm?v=1644e63105ce45ec", import.meta.url))));
 // On a slow network the module must not compete with what the form needs.
 addEventListener("load", load);
 

@@ -14,7 +14,7 @@ use crate::error::StoreError;
 /// The version of a new directory.
 pub const INITIAL_VERSION: u32 = 1;
 /// The newest version that this release reads.
-pub const MAX_VERSION: u32 = 11;
+pub const MAX_VERSION: u32 = 12;
 const VERSION_PREFIX: &str = "passquorum storage format ";
 pub(crate) const JOURNAL_FOLDER: &str = "log";
 pub(crate) const SLED_FOLDER: &str = "raft";

@@ -96,7 +96,7 @@ struct SnapshotMetaFormat {
     snapshot_id: String,
 }
 
-/// Release 0.3.0 installs a snapshot only if the id in its file is the announced one.
+/// A node installs a snapshot only if this id is the announced one.
 #[must_use]
 pub fn snapshot_id(meta: &SnapshotMeta) -> String {
     match meta.last_log_id {

@@ -1,7 +1,7 @@
 //! The format of the demonstration directory's file: users, groups and rules.
 //!
-//! During an upgrade, nodes of the previous release share the file, and they refuse unknown fields. So it holds no ids of groups and OUs;
-//! these follow from the names.
+//! During an upgrade, nodes of the previous release share the file, and they refuse unknown fields. The ids of groups and OUs follow
+//! from their names.
 
 use super::DC_NAME;
 use super::password::PasswordHash;

@@ -1,5 +1,4 @@
-//! The epoch marks in the demonstration directory. Each is the name of an empty container, since earlier releases refuse a
-//! file with a new field.
+//! The epoch marks in the demonstration directory. Each is the name of an empty container.
 
 use super::DemoHost;
 use super::domain::StoredContainer;

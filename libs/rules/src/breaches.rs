@@ -131,7 +131,7 @@ impl<F: Read + Seek> BreachedPasswords<F> {
     /// Reads the head and checks that the file is complete.
     pub fn open(mut file: F) -> io::Result<Self> {
         let mut header = [0; HEADER_BYTES as usize];
-        let format_error = || io::Error::other("passquorum breaches build did not write this file");
+        let format_error = || io::Error::other("passquorum password breach build did not write this file");
         read_at(&mut file, 0, &mut header).map_err(|_| format_error())?;
         let header = BreachListHeader::from_bytes(&header).ok_or_else(format_error)?;
         if file.seek(SeekFrom::End(0))? != header.file_len() {

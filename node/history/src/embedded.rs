@@ -56,14 +56,6 @@ impl EmbeddedStore {
         .await
     }
 
-    /// Gives the store the format of feature level 8, which a program of level 7 does not open.
-    ///
-    /// # Errors
-    /// The store cannot be written.
-    pub async fn upgrade_format(&self) -> Result<()> {
-        self.with_tables(|tables| file::upgrade_format(tables.connection)).await
-    }
-
     /// Runs blocking work on its own thread. A damaged file is set aside, and the next call finds an empty store.
     async fn with_tables<T, W>(&self, work: W) -> Result<T>
     where

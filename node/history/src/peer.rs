@@ -17,7 +17,6 @@ const MAX_RESPONSE_ITEMS: usize = 400;
 enum HistoryCopyRequest {
     EntriesAfter(Option<StoreHead>),
     UsersAfter(Option<KeyedHash>),
-    /// From feature level 10.
     CensusSummary,
 }
 

@@ -260,11 +260,10 @@ mod tests {
     use crate::keys::ca::NewCa;
     use crate::keys::certifier::ca_key_context;
     use crate::keys::node_keys::NewKeys;
-    use crate::realm::epoch::raise_level;
     use passquorum_domain::ports::Vault as _;
+    use passquorum_domain::state::apply::{FirstNode, NewEpoch};
     use passquorum_domain::state::ca_rotation::SealedCa;
     use passquorum_domain::state::command::NewNode;
-    use passquorum_domain::types::feature_level::FeatureLevel;
     use passquorum_domain::types::sealed::KeyPurpose;
 
     #[test]
@@ -283,7 +282,8 @@ mod tests {
         let now = bootstrap.command.at;
         let mut state = RealmState::default();
         state.apply(bootstrap.command).outcome.unwrap();
-        raise_level(&mut state, FeatureLevel::NINTH, FIRST_NODE, now, &SystemEntropy).unwrap();
+        let founder = FirstNode::Recovered(FIRST_NODE);
+        state.begin_epoch(NewEpoch { epoch: 2, founder, at: now, index: 1 }).unwrap();
         let realm = state.realm().unwrap().id;
         let certifier =
             RealmCertifier { keyring: Arc::new(bootstrap.keyring), clock: Arc::new(SystemClock), entropy };

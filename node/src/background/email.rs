@@ -33,7 +33,6 @@ use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadershi
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{EmailId, NodeId, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -332,8 +331,7 @@ impl EmailSender {
             if data_sent.is_sent() { QueuedEmail::MAX_RETRY_DELAY } else { attempt.retry_delay };
         let deadline = self.clock.now().plus(DATA_TIMEOUT);
         let claim = EmailClaim { term: attempt.term, until: deadline.plus(retry_delay) };
-        let can_extend = self.states.borrow().level() >= FeatureLevel::SEVENTH;
-        if can_extend && self.commit(Action::ClaimMail { id: attempt.id, claim }).await.is_ok() {
+        if self.commit(Action::ClaimMail { id: attempt.id, claim }).await.is_ok() {
             attempt.extended = Some(claim);
         }
         // The claim that an earlier slow server needed may be long enough already.
@@ -361,9 +359,6 @@ impl EmailSender {
     /// Records why an attempt failed, so that every node knows.
     async fn defer(&self, attempt: &AttemptClaim, error: EmailDeliveryError) {
         let AttemptClaim { id, extended, .. } = *attempt;
-        if self.states.borrow().level() < FeatureLevel::SEVENTH {
-            return;
-        }
         if let Err(reason) =
             self.commit_with_retry(Action::PutOffMail { id, error, prolonged: extended }).await
         {

@@ -2,7 +2,7 @@
 //! writes its own mark whenever that is missing.
 
 use crate::realm::directories::RealmDirectories;
-use crate::realm::epoch_mark::{EpochMark, MIN_LEVEL};
+use crate::realm::epoch_mark::EpochMark;
 use futures::future::join_all;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
@@ -46,7 +46,7 @@ impl EpochWatcher {
         loop {
             sleep(TICK).await;
             let state = self.cluster.local_state();
-            let Some(config) = state.config().filter(|_| state.level() >= MIN_LEVEL) else { continue };
+            let Some(config) = state.config() else { continue };
             stores.retain(|id, _| config.connection(*id).is_some());
             for connection in &config.connections {
                 stores.entry(connection.id).or_default();

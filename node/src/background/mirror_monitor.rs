@@ -158,9 +158,8 @@ impl MirrorMonitor {
         let found = found.unwrap_or_else(|| "it was deleted".to_owned());
         tracing::warn!(object, found, "repaired a change in the directory that this realm did not make");
         let event = AuditEvent::OutsideChangeRepaired;
-        if state.level() >= event.required_level()
-            && let Err(error) =
-                self.ports.record_audit(Actor::Realm, event, None, &format!("{object}: {found}")).await
+        if let Err(error) =
+            self.ports.record_audit(Actor::Realm, event, None, &format!("{object}: {found}")).await
         {
             tracing::error!(%error, object, "cannot audit the repair");
         }

@@ -31,7 +31,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::webhook::{WebhookBatch, WebhookError, WebhookProgress, WebhookStep};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, RequestId, WebhookId};
 use passquorum_domain::webhook::{ReceiverUrl, Webhook};
 use passquorum_factors::oauth::{AccessTokenCache, AccessTokenError};
@@ -364,8 +363,7 @@ impl WebhookSender {
             self.record_failure(webhook, progress, &WebhookSendError::Quarantined, false).await;
             return NextSend::Retry(to, WebhookSendError::Quarantined);
         }
-        let is_counted = read.state.level() >= FeatureLevel::SEVENTH;
-        if is_counted && !self.commit_step(webhook, from, WebhookStep::Started).await {
+        if !self.commit_step(webhook, from, WebhookStep::Started).await {
             return NextSend::Soon;
         }
         match self.send(webhook, target, &read.state, realm.epoch, &batch).await {
@@ -381,7 +379,7 @@ impl WebhookSender {
                 }
             }
             Err(error) => {
-                self.record_failure(webhook, progress, &error, is_counted).await;
+                self.record_failure(webhook, progress, &error, true).await;
                 NextSend::Retry(to, error)
             }
         }

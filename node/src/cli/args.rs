@@ -31,7 +31,7 @@ mod reports;
 mod restore_ca;
 mod safeguards;
 mod spe;
-pub mod spelling;
+mod spelling;
 mod tasks;
 mod upgrade;
 mod user;
@@ -254,7 +254,7 @@ pub struct NewNodeArgs {
     /// 0.0.0.0]
     #[arg(long, value_name = "URL")]
     pub site_url: Option<SiteUrl>,
-    /// The storage engine: journal or sled [default: journal, but sled below feature level 7]
+    /// The storage engine: journal or sled [default: journal]
     #[arg(long)]
     pub engine: Option<StorageEngine>,
     /// The node's data centre, such as berlin-1.

@@ -156,7 +156,7 @@ fn each_command_is_one_that_there_is() {
 
 #[test]
 fn each_command_of_the_released_manual_is_accepted() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/0e2f6011/manual-commands.txt");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/66eb5fee/manual-commands.txt");
     for line in fs::read_to_string(path).unwrap().lines() {
         let Some(error) = find_error(line) else { continue };
         // Running text names a command without its arguments.

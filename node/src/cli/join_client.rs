@@ -13,10 +13,9 @@ use crate::keys::token::JoinTokenText;
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
-use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE_HEADER, SUPPORTED_LEVEL_HEADER};
+use passquorum_domain::ports::{JoinGrant, JoinRequest, SUPPORTED_LEVEL_HEADER};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::net::{BoxStream, Net as _, TcpNet};
 use passquorum_raft::{PeerIdentity, PeerTls};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
@@ -60,18 +59,13 @@ pub(crate) async fn join(
     server: &SiteUrl,
     token: &JoinTokenText,
     request: &JoinRequest,
-    engine: Option<StorageEngine>,
 ) -> Result<JoinGrant, JoinError> {
     let name = server.authority();
     let exchange = async {
         let stream = connect(server, token).await?;
         let invalid_response = || JoinError::InvalidResponse(name.clone());
         let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| invalid_response())?);
-        let mut request = Request::post("/api/v1/join");
-        if let Some(engine) = engine {
-            request = request.header(STORAGE_ENGINE_HEADER, engine.to_string());
-        }
-        let request = request
+        let request = Request::post("/api/v1/join")
             .header(http::header::HOST, &name)
             .header(http::header::CONTENT_TYPE, "application/json")
             .header(SUPPORTED_LEVEL_HEADER, FeatureLevel::CURRENT.number())

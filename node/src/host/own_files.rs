@@ -1,7 +1,7 @@
 //! Checks a node's disk and store. The checks change nothing and need no running node.
 
 use super::data_dir::DataDir;
-use passquorum_domain::projections::findings::{Effect, FULL_DISK_IMPACT, Finding, FindingCode, Severity};
+use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_storage::StoreError;
 use passquorum_storage::snapshot::verify_snapshots;
@@ -71,7 +71,7 @@ fn space_finding(data: &DataDir, space: DiskSpace) -> Option<Finding> {
         finding.impact = "On a full disk the node stops, and serves nobody until there is space.".to_owned();
     }
     if space.free < FULL_DISK_BYTES {
-        finding.impact = FULL_DISK_IMPACT.to_owned();
+        finding.impact = "The disk is full, so the next change may stop the node.".to_owned();
         finding.set_effect(Effect::StopsWrites);
     }
     Some(finding.about("disk"))

@@ -17,8 +17,7 @@
 //! then creates another certificate of the same CA. Load balancers and browsers need it, because they check
 //! these dates too.
 //!
-//! A certificate without the name that nodes share is also renewed at once. A leader of feature level 6 does not
-//! add that name, so each leader is asked only once.
+//! A certificate of feature level 6 lacks the name that nodes share, and is also renewed at once. Each leader is asked only once.
 
 pub mod follower;
 

@@ -169,14 +169,10 @@ impl KeyRotation {
     }
 
     /// Maintains the keys while this node leads, until the signal to stop.
-    pub async fn run(self: Arc<Self>, leadership: watch::Receiver<Leadership>, mut stop: ShutdownSignal) {
+    pub async fn run(self: Arc<Self>, leadership: watch::Receiver<Leadership>) {
         let mut has_warned = false;
         loop {
-            tokio::select! {
-                biased;
-                () = stop.stopped() => return,
-                () = sleep(POLL_INTERVAL) => {}
-            }
+            sleep(POLL_INTERVAL).await;
             let is_leader = || leadership.borrow().leader == Some(self.node());
             let blocked = is_leader() && is_blocked(&self.consensus.local_state());
             if blocked && !has_warned {
@@ -190,7 +186,7 @@ impl KeyRotation {
             }
             has_warned = blocked;
             let mut cursor = KeyedHash([0; 32]);
-            while is_leader() && !stop.is_stopped() {
+            while is_leader() {
                 match self.run_next_step(&mut cursor).await {
                     Ok(true) => {}
                     Ok(false) => break,

@@ -161,7 +161,7 @@ fn map_rejection<T>(outcome: Result<T, Rejection>) -> Result<T, AdmissionError> 
     })
 }
 
-fn validate_node(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionError> {
+fn validate_node(node: &NewNode) -> Result<(), AdmissionError> {
     let name = node.name.trim();
     if name.is_empty() || name.chars().nth(100).is_some() || name.chars().any(char::is_control) {
         return Err(bad_request(
@@ -172,14 +172,8 @@ fn validate_node(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionErr
     if let Err(error) = node.cluster_address.parse::<crate::config::HostPort>() {
         return Err(bad_request("node.cluster_address", error.to_string()));
     }
-    match node.site_url.parse::<crate::config::SiteUrl>() {
-        Ok(url) if url.required_level() <= level => Ok(()),
-        Ok(_) => Err(bad_request(
-            "node.site_url",
-            "a path needs feature level 8; finish the upgrade first".to_owned(),
-        )),
-        Err(error) => Err(bad_request("node.site_url", error.to_string())),
-    }
+    let site_url = node.site_url.parse::<crate::config::SiteUrl>();
+    site_url.map(drop).map_err(|error| bad_request("node.site_url", error.to_string()))
 }
 
 #[async_methods]
@@ -206,11 +200,7 @@ impl NodeAdmission for RealmAdmission {
             );
             return Err(bad_request("token", message));
         }
-        validate_node(&request.node, level)?;
-        if request.zone.is_some() && level < FeatureLevel::NINTH {
-            let message = "assigning a data centre needs feature level 9; finish the upgrade first, or join without --zone";
-            return Err(bad_request("zone", message.to_owned()));
-        }
+        validate_node(&request.node)?;
         let realm = state.realm().ok_or(VaultError::NoKey)?;
         self.wrap_keys(role, &request.node)?;
         let NewNode { cluster_address, site_url, .. } = &request.node;

@@ -25,20 +25,15 @@ pub(crate) fn certifier(keyring: Arc<Keyring>, env: &NodeEnv) -> RealmCertifier 
     RealmCertifier { keyring, clock: Arc::clone(&env.clock), entropy: Arc::clone(&env.entropy) }
 }
 
-/// Raises the feature level of a realm that is not running, and whose only node is the founder.
-pub(crate) fn raise_level(
-    state: &mut RealmState,
-    level: FeatureLevel,
-    founder: NodeId,
-    at: Timestamp,
-    entropy: &dyn Entropy,
-) -> Result<(), Rejection> {
-    while state.level() < level {
-        let from = state.level();
-        let action = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![founder] };
-        apply(state, action, founder, at, entropy)?;
-    }
-    Ok(())
+/// Tells the operator of a realm that was at this level before its new epoch.
+pub(crate) fn describe_raise(before: FeatureLevel) -> Option<String> {
+    let floor = FeatureLevel::FLOOR;
+    (before < floor).then(|| {
+        format!(
+            "the realm is raised from feature level {before} to {floor}, so its old release cannot run it any more; stop the nodes \
+             of that release yourself, since they may not read the epoch mark"
+        )
+    })
 }
 
 /// Applies an action of the founder's operator to a realm that is not running.

@@ -14,7 +14,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::Instance;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::RealmId;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
@@ -27,8 +26,6 @@ const LABEL_PREFIX: &str = "passquorum-node";
 const MAX_LABEL_CHARS: usize = 400;
 const SIGNATURE_PURPOSE: &str = "epoch mark";
 const FILE_NAME: &str = "epoch-mark";
-/// Below this level, a node neither reads nor writes marks in a directory.
-pub(crate) const MIN_LEVEL: FeatureLevel = FeatureLevel::TENTH;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EpochMark {
@@ -120,9 +117,7 @@ impl fmt::Display for EpochMark {
 
 /// Tells the operator what a new mark of this state will do.
 pub(crate) fn describe_effect(state: &RealmState) -> &'static str {
-    if state.level() < MIN_LEVEL {
-        "below feature level 10 the node leaves no epoch mark in the directory; stop the old nodes yourself"
-    } else if state.has_unresolved_ca_theft() || state.former_cas().last().is_some_and(|ca| ca.is_stolen()) {
+    if state.has_unresolved_ca_theft() || state.former_cas().last().is_some_and(|ca| ca.is_stolen()) {
         "a stolen CA signs no valid epoch mark; stop the old nodes yourself if they still have that CA"
     } else {
         "once it runs, the node leaves its epoch mark in the directory; old nodes stop when they read it"

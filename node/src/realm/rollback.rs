@@ -48,10 +48,7 @@ async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, A
     if ports.consensus.is_rolled_back() {
         ports.commit(Actor::LocalOperator(node), void.clone()).await?;
     }
-    let state = ports.current_state().await?;
-    if state.level() < void.required_level() {
-        return Err(AppError::new(ErrorCode::UpgradeUnfinished));
-    }
+    ports.current_state().await?;
     // The fences go first: one that the leader reads after the voiding counts as a new rollback.
     let rebuilt = match rebuild_mirror(ports, Actor::LocalOperator(node), None).await? {
         Err(LegacyError::NotMirrored) => Ok(()),

@@ -38,6 +38,7 @@ use crate::telemetry::{audit_log, request_count};
 use arc_swap::ArcSwap;
 use axum::middleware::from_fn_with_state;
 use components::{NodeComponents, NodeRouters};
+use leader_tasks::Duties;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{BreachList, Consensus, MembershipError, NoBreachList};
@@ -45,7 +46,6 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::{Cluster, PeerTls, format_with_code, storage_code};
 use passquorum_sites::{LocaleError, Locales, mount_under_prefix};
 use passquorum_storage::StoreError;
@@ -102,7 +102,6 @@ pub struct Node {
     pub(crate) drain: Duration,
     /// The public half of the key in `keys/wrap.key`.
     pub(crate) wrap_key: [u8; 32],
-    pub(crate) engine: Option<StorageEngine>,
     pub(crate) extensions: Arc<NodeExtensions>,
     pub(crate) tasks: JoinSet<&'static str>,
     pub(crate) _pid_file: PidFile,
@@ -260,24 +259,28 @@ impl Node {
             async move { cluster.exchange_health().await }
         };
         tasks.spawn(named_task("the exchange of findings", run_until_stopped(exchange, stop.clone())));
+        let upgrade = {
+            let cluster = Arc::clone(&cluster);
+            async move { cluster.follow_upgrade().await }
+        };
+        tasks.spawn(named_task("the upgrade", run_until_stopped(upgrade, stop.clone())));
         if let Some(path) = config.local_storage {
             let consensus = Arc::clone(&cluster) as _;
             let writer = local_storage::keep_updated(path, config.name.clone(), consensus, stop.clone());
             tasks.spawn(named_task("Local.storage", writer));
         }
         if let Some(leader_tasks) = leader_tasks {
+            let mut duties = Duties { tasks: &mut tasks, states: cluster.states(), stop: &stop };
             if is_test_copy {
                 // The other duties act outside the node.
-                let history = leader_tasks.history.run();
-                tasks.spawn(named_task("the history", run_until_stopped(history, stop.clone())));
+                duties.spawn("the history", leader_tasks.history.run());
             } else {
-                leader_tasks.spawn(&mut tasks, &stop);
+                leader_tasks.spawn(&mut duties);
             }
+            duties.spawn("the rotation of keys", Arc::clone(&key_rotation).run(cluster.leadership()));
             let key_receiver = KeyReceiver { realm: identity.realm, wrap_key: keys.wrap, keyring };
-            let key_receiver = key_receiver.run(Arc::clone(&key_rotation), cluster.states(), stop.clone());
+            let key_receiver = key_receiver.run(key_rotation, cluster.states(), stop.clone());
             tasks.spawn(named_task("the key ring", key_receiver));
-            let rotation = key_rotation.run(cluster.leadership(), stop.clone());
-            tasks.spawn(named_task("the rotation of keys", rotation));
         }
         tasks.spawn(named_task("the certificates", renewal.run(env.entropy, stop)));
         let site = config.site_url.as_str();
@@ -286,7 +289,6 @@ impl Node {
         let drain = config.drain;
         Ok(Self {
             data: config.data,
-            engine: config.engine,
             wrap_key,
             cluster,
             health,

@@ -11,7 +11,6 @@ use passquorum_domain::ports::{Consensus as _, MembershipAdmin as _};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::{Ticket, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::storage_engine::{JournalUnsupportedError, StorageEngine};
 use passquorum_raft::{Cluster, MemberPhase, SupersededError};
 use std::io;
 use std::path::PathBuf;
@@ -56,8 +55,6 @@ pub enum FatalNodeError {
         ErrorCode::ProgramTooOld.remedy()
     )]
     ProgramTooOld,
-    #[error(transparent)]
-    Engine(#[from] JournalUnsupportedError),
     /// The disk refused an operation, or its data is damaged.
     #[error("{code}: {} ({reason}) {}", code.meaning(), crate::host::own_files::storage_remedy(*code, reason))]
     Storage {
@@ -78,23 +75,6 @@ impl FatalNodeError {
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         matches!(self, Self::Storage { code: ErrorCode::DiskFailed, .. })
-    }
-}
-
-/// Returns if the realm's feature level does not allow the chosen engine. A new node replays the realm's earlier levels, so the level
-/// counts only once the node has applied its own admission, and while it has not moved its log.
-async fn wait_for_unsupported_engine(
-    cluster: &Cluster,
-    configured: Option<StorageEngine>,
-) -> JournalUnsupportedError {
-    let mut states = cluster.states();
-    let node = cluster.node_id();
-    let level = states.wait_for(|state| state.instance(node).is_some()).await.map(|state| state.level());
-    let is_in_use =
-        cluster.status().members.iter().any(|member| member.id == node && member.engine == configured);
-    match level.ok().zip(configured).map(|(level, engine)| engine.check(level)) {
-        Some(Err(refusal)) if !is_in_use => refusal,
-        _ => std::future::pending().await,
     }
 }
 
@@ -151,7 +131,6 @@ impl Node {
                 None
             }
             error = wait_for_wrong_wrap_key(&self.cluster, self.wrap_key) => Some(error),
-            error = wait_for_unsupported_engine(&self.cluster, self.engine) => Some(error.into()),
             result = self.tasks.join_next() => Some(FatalNodeError::Task(match result {
                 Some(Ok(name)) => name.to_owned(),
                 Some(Err(error)) => error.to_string(),

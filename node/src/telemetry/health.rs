@@ -1,12 +1,10 @@
 //! The health of a node, and what load balancers request: `/live` and `/ready`.
 //!
-//! A node is ready if it [keeps up](Consensus::is_keeping_up) with the realm, holds the realm key if its role needs it, and is not
-//! stopping. A DMZ node keeps up only while a connected voter is ready.
+//! A node is ready if it [keeps up](Consensus::is_keeping_up) with the realm, holds the realm key if its role needs it, has reached the
+//! floor, and is not stopping. A DMZ node keeps up only while a connected voter is ready.
 
 mod change_log;
 mod collector;
-
-pub(crate) use collector::host_findings;
 
 use crate::host::env::SystemClock;
 use crate::keys::ca::{signer_of_pem, validity_of_pem};
@@ -28,6 +26,7 @@ use passquorum_domain::projections::findings::{self, Assessment, Finding, Findin
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::instance::{Instance, NodeRole};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
@@ -72,8 +71,7 @@ pub struct NodeStatus {
     pub cluster: ClusterStatus,
     /// The state of the mirror in the directory.
     pub mirror: MirrorStatus,
-    /// The state of the service connection points. A node below feature level 6 may not report it.
-    #[serde(default = "default_points")]
+    /// The state of the service connection points.
     pub points: MirrorStatus,
     /// When the certificate of each node expires.
     pub certificates: BTreeMap<NodeId, Timestamp>,
@@ -89,15 +87,13 @@ pub struct NodeStatus {
     /// When the certificate of the realm's CA becomes valid.
     #[serde(rename = "authority_begins", default, skip_serializing_if = "Option::is_none")]
     pub ca_valid_from: Option<Timestamp>,
-    /// The fingerprint by which other realms identify this one: the SHA-256 hash of its CA's certificate. A
-    /// node below feature level 6 may not report it.
+    /// The fingerprint by which other realms identify this one: the SHA-256 hash of its CA's certificate.
     #[serde(rename = "authority", default, skip_serializing_if = "Option::is_none")]
     pub ca_fingerprint: Option<CaFingerprint>,
     /// On a DMZ node: the connected voters.
     #[serde(rename = "lenders", default, skip_serializing_if = "Option::is_none")]
     pub connected_voters: Option<BTreeSet<NodeId>>,
-    /// Whether this node can look up breached passwords. Missing on a DMZ node and possibly on one below
-    /// feature level 6.
+    /// Whether this node can look up breached passwords. Missing on a DMZ node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub breached_passwords: Option<BreachStatus>,
     /// The names of the policies that served no users at the last count.
@@ -112,10 +108,10 @@ pub struct NodeStatus {
     /// The findings of the whole realm, the worst first.
     #[serde(default)]
     pub findings: Vec<Finding>,
-    /// Whether users can reset. Programs below feature level 9 report neither this nor findings.
+    /// Whether users can reset.
     #[serde(default)]
     pub verdict: String,
-    /// What the verdict rests on. Programs below feature level 10 do not report it.
+    /// What the verdict rests on.
     #[serde(default)]
     pub evidence: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -132,10 +128,6 @@ pub enum BreachStatus {
     NotNeeded(String),
     /// It cannot, for this reason. Users whose policy requires it cannot choose a new password on this node.
     Missing(String),
-}
-
-fn default_points() -> MirrorStatus {
-    MirrorStatus::Off
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize)]
@@ -221,7 +213,8 @@ impl HealthChecker {
     /// A node that is behind leaves steps to the other voters. Without a quorum it takes them, so that users read that reason.
     pub(crate) fn accepts_forwarded_steps(&self) -> bool {
         let is_behind = !self.consensus.is_keeping_up() && self.consensus.status().quorum;
-        self.keyring.has_keys() && !self.is_draining() && !is_behind
+        let is_below_floor = self.consensus.local_state().is_below_floor();
+        self.keyring.has_keys() && !self.is_draining() && !is_behind && !is_below_floor
     }
 
     /// The status, after the board was brought up to date.
@@ -368,6 +361,11 @@ fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Rea
             probe_failure.unwrap_or_default(),
         ),
         (is_rolled_back, FindingCode::RolledBack, ROLLBACK_REASON),
+        (
+            is_member && status.level < FeatureLevel::FLOOR,
+            FindingCode::UpgradeUnfinished,
+            "the realm's feature level is too low (PQ-UPGRADE-UNFINISHED)",
+        ),
         (!holds_key, FindingCode::KeysUnavailable, "the realm key has not arrived"),
         (!status.takes_part, FindingCode::NotWelcomed, "the voters have not welcomed the node yet"),
         (
@@ -399,7 +397,6 @@ async fn show_readiness(State(health): State<Arc<HealthChecker>>) -> Response {
 mod tests {
     use super::*;
     use passquorum_domain::ports::{LogPositions, MemberRole, MemberStatus};
-    use passquorum_domain::types::feature_level::FeatureLevel;
     use passquorum_domain::types::ids::NodeId;
 
     pub(super) fn status() -> ClusterStatus {

@@ -46,8 +46,10 @@ async fn a_restored_history_continues_and_reaches_a_new_node() {
     assert_eq!(verified["sections"]["audit records"]["records"], entries);
 
     let site = free_address();
-    let restored =
-        succeed(&format!("restore {root}/file --key {root}/key {}", new_node_flags(root, "first", &site)));
+    let restored = succeed(&format!(
+        "backup restore {root}/file --key {root}/key {}",
+        new_node_flags(root, "first", &site)
+    ));
     assert!(restored.out.contains("new data key") && restored.err.contains("--dry-run"), "{restored:?}");
     assert!(folder.path().join("first/history/history.sqlite").is_file());
     let _first = start(root, "first").await;
@@ -89,9 +91,9 @@ async fn only_a_completed_file_with_the_newest_key_counts() {
     until("a backup is taken", || async { (backup(&format!("{root}/one")) == 0).then_some(()) }).await;
     assert_current(&realm, true).await;
 
-    assert!(succeed(&format!("keys rotate --dir {dir}")).err.contains("Take a new backup"));
+    assert!(succeed(&format!("key rotate --dir {dir}")).err.contains("Take a new backup"));
     assert_current(&realm, false).await;
-    let migrate = format!("profiles migrate --alias DEMO --dir {dir}");
+    let migrate = format!("user migrate-profiles --domain DEMO --dir {dir}");
     assert!(succeed(&migrate).err.contains("no backup with data key 2"));
     until("a backup has the key", || async { (backup(&format!("{root}/two")) == 0).then_some(()) }).await;
     assert_current(&realm, true).await;

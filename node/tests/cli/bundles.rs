@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 fn workflows(realm: &Realm, arguments: &[&str]) -> Ran {
-    run(&[&["workflows"], arguments, &["--dir", &realm.data_dir(1)]].concat())
+    run(&[&["policy", "workflow"], arguments, &["--dir", &realm.data_dir(1)]].concat())
 }
 
 async fn config(realm: &Realm) -> Value {

@@ -103,8 +103,8 @@ async fn a_rollback_of_all_voters_is_reported_until_it_is_accepted() {
     realm.restart(1).await;
     until("it is still named", || async { status_has("[rolled-back]").then_some(()) }).await;
 
-    assert_eq!(run(&["rollback", "accept", "--dir", &dir]).code, 64);
-    let accepted = run(&["rollback", "accept", "--yes", "--dir", &dir]);
+    assert_eq!(run(&["realm", "accept-rollback", "--dir", &dir]).code, 64);
+    let accepted = run(&["realm", "accept-rollback", "--yes", "--dir", &dir]);
     assert_eq!(accepted.code, 0, "{}", accepted.err);
     assert_eq!(realm.request(Method::GET, 1, "/api/v1/config", "").await.0, 401);
     until("the finding ends", || async {

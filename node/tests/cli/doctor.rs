@@ -112,7 +112,7 @@ async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     let server = mute_server();
     let dir = node.dir();
     let line = format!(
-        "connection set --alias CORP --server ldaps://{server} --base DC=a --bind-name svc@a --authorities {dir}/keys/authority.crt"
+        "connection set --domain CORP --server ldaps://{server} --base DC=a --account svc@a --authorities {dir}/keys/authority.crt"
     );
     let set = run_with_input(&node.words(&line), "planted-Passw0rd");
     assert!(set.code == 0 && set.err.contains("ERROR") && set.err.contains(&server), "{set:?}");
@@ -121,9 +121,9 @@ async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     assert_eq!((code, verdicts(&report, "directory")), (2, vec!["wrong"]), "{report}");
     assert!(verdicts(&report, "realm").contains(&"warning"), "{report}");
 
-    let added = node.done("policy add --name Everyone --alias corp --ou OU=People,DC=a");
+    let added = node.done("policy add --name Everyone --domain corp --ou OU=People,DC=a");
     assert!(added.err.contains("passquorum access set --site admin --domain CORP"), "{added:?}");
-    node.done("access set --site admin --alias CORP --group CN=Admins,DC=a");
+    node.done("access set --site admin --domain CORP --group CN=Admins,DC=a");
     assert_eq!(next(), None);
     let config = node.done("config show").out;
     assert!(config.contains("What is the middle name of your oldest cousin?"), "import files name it");
@@ -134,7 +134,7 @@ async fn a_newcomers_mistake_is_answered_with_the_next_command() {
     let node = First::start().await;
     for (line, next) in [
         ("node remove 9", "passquorum node list"),
-        ("replace 9", "passquorum node list"),
+        ("node replace 9", "passquorum node list"),
         ("config rollback 99", "passquorum config revisions"),
         ("token revoke 00000000-0000-0000-0000-000000000001", "passquorum token list"),
         ("mail test alice@corp.example", "passquorum mail set"),

@@ -83,7 +83,7 @@ fn a_drill_refuses_a_directory_that_is_not_empty_and_the_options_of_other_drills
         (&["kill-leader", "--yes"], "--live"),
     ];
     for (arguments, why) in wrong {
-        let output = command().arg("drill").args(arguments).env("TMPDIR", dir).output().unwrap();
+        let output = command().args(["realm", "drill"]).args(arguments).env("TMPDIR", dir).output().unwrap();
         let stderr = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
         assert!(stderr.contains(why), "{arguments:?}: {stderr}");
@@ -101,7 +101,8 @@ fn a_drill_that_cannot_start_names_the_path_and_leaves_nothing() {
         (["rolling-upgrade", "--earlier", "/nowhere/passquorum"], 64, "No such file"),
     ];
     for (arguments, exit_code, message) in cases {
-        let output = command().arg("drill").args(arguments).env("TMPDIR", folder.path()).output().unwrap();
+        let output =
+            command().args(["realm", "drill"]).args(arguments).env("TMPDIR", folder.path()).output().unwrap();
         let stderr = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(exit_code), "{arguments:?}: {stderr}");
         assert!(stderr.contains(arguments[2]) && stderr.contains(message), "{arguments:?}: {stderr}");
@@ -112,7 +113,8 @@ fn a_drill_that_cannot_start_names_the_path_and_leaves_nothing() {
 #[test]
 fn a_refused_drill_removes_only_the_folders_that_it_created() {
     let folder = tempfile::tempdir().unwrap();
-    let arguments = ["drill", "kill-leader", "--dir", "new/cluster", "--report", "missing/report.json"];
+    let arguments =
+        ["realm", "drill", "kill-leader", "--dir", "new/cluster", "--report", "missing/report.json"];
     let output = command().args(arguments).current_dir(&folder).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{output:?}");
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
@@ -122,7 +124,7 @@ fn a_refused_drill_removes_only_the_folders_that_it_created() {
 fn a_report_that_cannot_be_saved_afterwards_is_printed_and_its_copy_is_named() {
     let folder = tempfile::tempdir().unwrap();
     // The first node's data directory takes this name while the drill runs.
-    let arguments = ["drill", "kill-leader", "--json", "--dir", ".", "--report", "node-1"];
+    let arguments = ["realm", "drill", "kill-leader", "--json", "--dir", ".", "--report", "node-1"];
     let output = command().args(arguments).current_dir(&folder).output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(1), "{stderr}");

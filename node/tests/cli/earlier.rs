@@ -1,7 +1,7 @@
-//! Restores a backup that release 94daba4 wrote. The new realm has the
-//! feature level of the backup.
+//! Restores a backup that release 94daba4 wrote.
 
 use crate::program::run;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use serde_json::Value;
 use std::fs::File;
 use std::io::Write as _;
@@ -11,7 +11,7 @@ use std::path::Path;
 const PASSPHRASE: &str = "a long enough passphrase for golden data\n";
 
 #[test]
-fn golden_backup_is_restored_at_its_feature_level() {
+fn golden_backup_is_restored_at_the_floor() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let backup = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/golden/earlier.backup");
@@ -29,9 +29,9 @@ fn golden_backup_is_restored_at_its_feature_level() {
     assert_eq!(of_each, [Some(3), Some(15), Some(1), Some(1)], "{sections}");
 
     let own = ["--name", "one", "--cluster-address", "127.0.0.1:1", "--site-address", "127.0.0.1:2"];
-    let restore = ["restore", backup, "--passphrase-file", &secret, "--dir", &dir];
+    let restore = ["backup", "restore", backup, "--passphrase-file", &secret, "--dir", &dir];
     let restored = run(&[&restore[..], &own[..]].concat());
     assert_eq!(restored.code, 0, "{}", restored.err);
     let format = std::fs::read_to_string(Path::new(&dir).join("store/FORMAT")).unwrap();
-    assert_eq!(format, "passquorum storage format 6\n");
+    assert_eq!(format, format!("passquorum storage format {}\n", FeatureLevel::FLOOR));
 }

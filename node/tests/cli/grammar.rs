@@ -1,4 +1,4 @@
-//! The rules that let a person guess the command line. `released/commands.rs` checks the former spellings.
+//! The rules that let a person guess the command line.
 
 use crate::program::run;
 use clap::{Arg, Command, CommandFactory as _};

@@ -12,7 +12,7 @@ use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Stdio};
 
 fn drill(name: &str, dir: &str, more: &[&str]) -> Ran {
-    run(&[&["drill", name, "--live", "--json", "--dir", dir], more].concat())
+    run(&[&["realm", "drill", name, "--live", "--json", "--dir", dir], more].concat())
 }
 
 /// Repeats the drill until the realm counts as healthy. For a moment it may not, such as right after a new leader was
@@ -71,7 +71,7 @@ fn passphrase(folder: &std::path::Path) -> String {
 async fn start_drill(realm: &Realm, arguments: &[&str]) -> Child {
     let begin = || {
         let mut drill = command();
-        drill.arg("drill").args(arguments).args(["--live", "--yes", "--json"]);
+        drill.args(["realm", "drill"]).args(arguments).args(["--live", "--yes", "--json"]);
         drill.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
     };
     let child = RefCell::new(begin());

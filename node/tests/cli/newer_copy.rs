@@ -68,7 +68,7 @@ async fn the_voter_waits_for_a_choice_even_if_the_learner_is_gone() {
     }
     assert_ne!(voter.run("status --ready").code, 0);
 
-    assert!(voter.must("rollback accept --keep-api-tokens --yes").err.contains("are lost"));
+    assert!(voter.must("realm accept-rollback --keep-api-tokens --yes").err.contains("are lost"));
     assert_eq!(use_token(&voter, &token), "");
     assert!(!voter.must("token list").out.contains("newer"));
 }
@@ -85,9 +85,9 @@ async fn a_recovery_on_the_learner_keeps_the_newer_copy() {
     drop(voter_process);
     learner_process.stop().await.unwrap();
     let recover =
-        |other: &Host| format!("recover --yes-i-accept-data-loss --compare {}", other.dir.display());
+        |other: &Host| format!("realm recover --yes-i-accept-data-loss --compare {}", other.dir.display());
     voter.refuses(&recover(&learner), "recover that node instead");
-    let warning = voter.run("recover").err;
+    let warning = voter.run("realm recover").err;
     assert!(warning.contains("node 2 holds entries that it has lost"), "{warning}");
     learner.must(&recover(&voter));
     let _process = learner.start().await;

@@ -71,7 +71,12 @@ async fn a_webhook_is_shown_without_the_path_of_its_url() {
         .header("if-match", format!("\"{}\"", config["revision"]));
     request.json(&webhook).send().await.unwrap().error_for_status().unwrap();
     let dir = realm.data_dir(1);
-    for line in ["webhooks show SIEM", "webhooks show SIEM --json", "webhooks list", "webhooks list --json"] {
+    for line in [
+        "config webhook show SIEM",
+        "config webhook show SIEM --json",
+        "config webhook list",
+        "config webhook list --json",
+    ] {
         let result = run(&line.split(' ').chain(["--dir", dir.as_str()]).collect::<Vec<_>>());
         assert!(result.out.contains(&origin) && !result.out.contains("planted"), "{line}: {result:?}");
     }
@@ -83,12 +88,13 @@ async fn listed_objects_are_shown_by_name() {
     let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
     let dir = realm.data_dir(1);
     let enter = |words: &[&str]| run(&[words, &["--dir", dir.as_str()]].concat());
-    for kind in ["connection", "policy", "workflows", "node", "token"] {
-        let list: Value = serde_json::from_str(&enter(&[kind, "list", "--json"]).out).unwrap();
+    for kind in [&["connection"][..], &["policy"], &["policy", "workflow"], &["node"], &["token"]] {
+        let enter = |words: &[&str]| enter(&[kind, words].concat());
+        let list: Value = serde_json::from_str(&enter(&["list", "--json"]).out).unwrap();
         let first = &list.get("api_tokens").unwrap_or(&list)[0];
-        let shown = enter(&[kind, "show", first["name"].as_str().unwrap(), "--json"]);
-        assert_eq!(serde_json::from_str::<Value>(&shown.out).unwrap()["name"], first["name"], "{kind}");
-        assert_eq!(enter(&[kind, "show", "missing"]).code, 64, "{kind}");
+        let shown = enter(&["show", first["name"].as_str().unwrap(), "--json"]);
+        assert_eq!(serde_json::from_str::<Value>(&shown.out).unwrap()["name"], first["name"], "{kind:?}");
+        assert_eq!(enter(&["show", "missing"]).code, 64, "{kind:?}");
     }
     for (line, expected) in [
         ("policy list", "Everyone  DEMO"),
@@ -96,9 +102,9 @@ async fn listed_objects_are_shown_by_name() {
         ("policy show everyone", "[lockout]"),
         ("access list", "  full  "),
         ("access list", "  helpdesk  "),
-        ("factors list", "none yet"),
-        ("profiles list", "alice"),
-        ("profiles show alice", "1. Everyone"),
+        ("factor list", "none yet"),
+        ("report show served-users", "alice"),
+        ("user show alice", "1. Everyone"),
         ("user alice", "1. Everyone"),
         ("user alice", "DEMO\\alice: 0 registered"),
     ] {

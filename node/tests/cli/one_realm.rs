@@ -53,7 +53,7 @@ async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
     let peers = free_address();
     let restore = |name: &str, flags: &[&str]| {
         let (dir, site) = (path(name), free_address());
-        let restore = ["restore", &backup, "--passphrase-file", "-", "--dir", &dir];
+        let restore = ["backup", "restore", &backup, "--passphrase-file", "-", "--dir", &dir];
         let node = ["--name", name, "--cluster-address", &peers, "--site-address", &site];
         let ran = run_with_input(&[&restore[..], &node[..], flags].concat(), PASSPHRASE);
         (ran, Path::new(&dir).join("store/epoch-mark").exists())
@@ -102,7 +102,7 @@ async fn one_of_two_recovered_nodes_stops() {
     }
     let mut dirs = [realm.data_dir(1), realm.data_dir(2)];
     for dir in &dirs {
-        run_ok(&["recover", "--yes-i-accept-data-loss", "--dir", dir]);
+        run_ok(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", dir]);
     }
     dirs.sort_by_key(|dir| fs::read(Path::new(dir).join("store/epoch-mark")).unwrap());
     let [loser, winner] = dirs;

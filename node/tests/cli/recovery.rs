@@ -105,16 +105,17 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     realm.put(1, "late", "acknowledged").await;
     let one = realm.data_dir(1);
     let three = realm.data_dir(3);
-    refused(&run(&["recover", "--yes-i-accept-data-loss", "--dir", &one]), "running");
+    refused(&run(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", &one]), "running");
     realm.kill(2).await;
     realm.kill(1).await;
 
-    let looked = run(&["recover", "--dir", &one]);
+    let looked = run(&["realm", "recover", "--dir", &one]);
     assert_eq!(looked.code, 64, "{}", looked.err);
     assert!(looked.err.contains("log index") && looked.err.contains("node 2"), "{}", looked.err);
-    let worse = run(&["recover", "--yes-i-accept-data-loss", "--dir", &three, "--compare", &one]);
+    let worse = run(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", &three, "--compare", &one]);
     refused(&worse, "has a more complete log");
-    let recover = ["recover", "--yes-i-accept-data-loss", "--dir", &one, "--compare", &three, "--json"];
+    let recover =
+        ["realm", "recover", "--yes-i-accept-data-loss", "--dir", &one, "--compare", &three, "--json"];
     let recovered = done(&run(&recover));
     assert!(Path::new(recovered["kept"].as_str().unwrap()).join("store").is_dir(), "{recovered}");
 
@@ -130,7 +131,7 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     assert!(audit.contains("RealmRecovered"), "{audit}");
 
     let two = realm.data_dir(2);
-    let warned = run(&["recover", "--dir", &two]);
+    let warned = run(&["realm", "recover", "--dir", &two]);
     assert!(warned.code == 64 && warned.err.contains("was recovered already"), "{warned:?}");
     refused(&run(&["node", "resume", "--dir", &two]), "not stopped by a recovery");
     for _ in 0..2 {
@@ -196,7 +197,7 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
     let set = [
         "connection",
         "set",
-        "--alias",
+        "--domain",
         "CORP",
         "--server",
         &url,
@@ -204,7 +205,7 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
         "DC=corp,DC=example",
         "--authorities",
         authority,
-        "--bind-name",
+        "--account",
         "svc@corp.example",
         "--json",
         "--dir",

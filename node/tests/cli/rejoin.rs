@@ -16,40 +16,41 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     let second = Host::create(folder.path(), "second", &main.invite("join", "site-learner"));
     let second_process = second.start().await;
     let dmz_process = dmz.start().await;
-    let early = main.invite("rejoin", "dmz-learner");
+    let early = main.invite("node rejoin", "dmz-learner");
     dmz.refuses(&early, "stop it first");
     drop(dmz_process);
     dmz.refuses(&early, "belongs to that cluster already");
     // A node that is killed just after it joined may start without its registry, and would then dial nobody.
     second.must("node list");
     second_process.stop().await.unwrap();
-    second.refuses("recover --yes-i-accept-data-loss", "(main) still leads");
+    second.refuses("realm recover --yes-i-accept-data-loss", "(main) still leads");
     drop(main_process);
     drop(remote_process);
 
-    dmz.refuses("recover", "DMZ node");
-    let recovered = remote.must("recover --yes-i-accept-data-loss --keep-recovery-codes");
+    dmz.refuses("realm recover", "DMZ node");
+    let recovered = remote.must("realm recover --yes-i-accept-data-loss --keep-recovery-codes");
     for text in ["The last entry is 0 h", "access code: 0", "warning: the recovery codes"] {
         assert!(recovered.err.contains(text), "{}", recovered.err);
     }
     let remote_process = remote.start().await;
-    assert_eq!(remote.must("methods report --no-recovery-codes").out, "user,dn,email,other_methods\n");
-    second.refuses("recover --yes-i-accept-data-loss", "(remote) was recovered already");
+    assert_eq!(remote.must("report methods --no-recovery-codes").out, "user,dn,email,other_methods\n");
+    second.refuses("realm recover --yes-i-accept-data-loss", "(remote) was recovered already");
     assert!(!remote.must("status").out.contains("tried to connect"), "the probe raises no finding");
     main.refuses("run", "replaced by node 2 at");
     second.refuses("run", "PQ-SUPERSEDED");
     drop(remote_process);
-    second.refuses("recover --yes-i-accept-data-loss", "passquorum node resume");
+    second.refuses("realm recover --yes-i-accept-data-loss", "passquorum node resume");
     let _remote_process = remote.start().await;
 
     main.refuses(&early.replace(&main.site, &remote.site), "PQ-TOKEN");
-    let wrong_role = remote.invite("rejoin", "site-learner");
+    let wrong_role = remote.invite("node rejoin", "site-learner");
     dmz.refuses(&wrong_role, "must not get the realm's keys");
     assert_eq!(dmz.run(&wrong_role).err.matches("must not get").count(), 1);
     fs::write(main.dir.join("keys/wrap.key"), "damaged").unwrap();
-    for (host, role, verb) in
-        [(&main, "site-learner", "rejoin --json --force --not-dmz"), (&dmz, "dmz-learner", "rejoin --json")]
-    {
+    for (host, role, verb) in [
+        (&main, "site-learner", "node rejoin --json --force --not-dmz"),
+        (&dmz, "dmz-learner", "node rejoin --json"),
+    ] {
         let settings = [host.read("node.toml"), b"# edited\n".to_vec()].concat();
         fs::write(host.dir.join("node.toml"), &settings).unwrap();
         fs::write(host.dir.join("keys/site.pem"), "mine").unwrap();
@@ -61,7 +62,7 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
         drop(host.start().await);
     }
 
-    let forced = remote.invite("rejoin --force", "site-learner");
+    let forced = remote.invite("node rejoin --force", "site-learner");
     dmz.refuses(&format!("{forced} --not-dmz"), "must not get the realm's keys");
     for host in [&dmz, &main] {
         fs::write(host.dir.join("keys/node.key"), "damaged").unwrap();
@@ -85,6 +86,6 @@ async fn a_node_that_was_removed_while_it_was_stopped_is_not_recovered() {
         let process = host.start().await;
         main.must(&format!("node remove {id} --force"));
         drop(process);
-        Host { dir: copy, ..host }.refuses("recover --yes-i-accept-data-loss", "this node was removed");
+        Host { dir: copy, ..host }.refuses("realm recover --yes-i-accept-data-loss", "this node was removed");
     }
 }

@@ -1,4 +1,5 @@
-//! Compares this program with what each release offered. `tests/golden/README.md` describes the golden files.
+//! Compares this program with the interfaces of the previous release, and with what each release stored.
+//! `tests/golden/README.md` describes the golden files.
 
 mod api;
 mod commands;
@@ -11,6 +12,7 @@ mod openapi;
 mod outputs;
 mod running;
 mod settings;
+mod voters;
 mod written;
 
 pub(crate) use metrics::check_dmz_metrics;

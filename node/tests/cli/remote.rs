@@ -31,11 +31,11 @@ async fn a_workstation_does_what_its_token_allows() {
         "config plan tree",
         "config apply tree",
         "node set-zone 1 east",
-        "keys status",
-        "tasks show",
+        "key status",
+        "realm task show",
         "token list",
         "mail queue",
-        "reports list",
+        "report list",
     ] {
         let result = run(admin, line);
         assert_eq!(result.code, 0, "{line}: {result:?}");
@@ -134,7 +134,7 @@ async fn a_pipeline_applies_a_part_and_stops_at_a_warning() {
         std::fs::write(path, text.replacen(old, new, 1)).unwrap();
     };
     let read_revision =
-        || serde_json::from_str::<Value>(&run("config history --json").out).unwrap()["current"].clone();
+        || serde_json::from_str::<Value>(&run("config revisions --json").out).unwrap()["current"].clone();
     let first = read_revision();
     run("config export --tree tree");
     edit("general.toml", "monitors = []", r#"monitors = ["172.0.0.0/8"]"#);

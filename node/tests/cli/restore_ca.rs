@@ -1,8 +1,9 @@
-//! `restore` with a new CA, and what still works afterwards.
+//! `backup restore` with a new CA, and what still works afterwards.
 
 use crate::keys::{intermediate, write_secret};
 use crate::program::{Ran, free_address, run, start_node};
 use crate::realm::{Realm, until};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_tests::rig::https::{self, Trust};
 use passquorum_tests::rig::process::Group;
 use reqwest::Method;
@@ -12,7 +13,7 @@ use std::path::Path;
 fn restore(backup: &str, dir: &str, site: &str, flags: &[&str]) -> Ran {
     let cluster = free_address();
     let node = ["--name", "one", "--cluster-address", &cluster, "--site-address", site];
-    run(&[&["restore", backup, "--dir", dir], &node[..], flags].concat())
+    run(&[&["backup", "restore", backup, "--dir", dir], &node[..], flags].concat())
 }
 
 /// Returns once the node serves with a certificate of the CA in its `authority.crt`.
@@ -46,7 +47,7 @@ fn authority_in(json: &str) -> String {
 
 /// The CA whose key new agents get.
 fn rules_ca(dir: &str) -> String {
-    authority_in(&output(dir, &["passwords", "controllers", "--json"]))
+    authority_in(&output(dir, &["password", "controllers", "--json"]))
 }
 
 #[tokio::test]
@@ -59,8 +60,8 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
         serde_json::from_str(&realm.request(Method::GET, 1, "/api/v1/config", "").await.1).unwrap();
     let policy = config["policies"][0]["name"].as_str().unwrap();
     let file = path("workflows.toml");
-    output(&first, &["workflows", "export", "--policy", policy, "--out", &file]);
-    let import = ["workflows", "import", &file, "--policy", policy, "--dry-run"];
+    output(&first, &["policy", "workflow", "export", "--policy", policy, "--out", &file]);
+    let import = ["policy", "workflow", "import", &file, "--policy", policy, "--dry-run"];
     let fingerprint = authority_in(&output(&first, &["status", "--json"]));
     let pinned = rules_ca(&first);
     let key = path("backup.key");
@@ -100,7 +101,7 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     }
     let _node = restore_and_start(&backup, &dir, &["--key", &key, "--new-ca", "--stolen"]).await;
     assert_eq!(rules_ca(&dir).trim(), ca_file(&dir).trim());
-    output(&dir, &["workflows", "export", "--policy", policy, "--out", &path("again.toml")]);
+    output(&dir, &["policy", "workflow", "export", "--policy", policy, "--out", &path("again.toml")]);
     let refused = run(&[&import[..], &["--trust", &fingerprint, "--dir", &dir]].concat());
     assert!(refused.err.contains("reported as stolen"), "{refused:?}");
     for command in [&set[..], &["backup", &path("later"), "--recipient", recipient.trim()]] {
@@ -117,10 +118,13 @@ async fn backup_of_an_earlier_release_keeps_the_agents_key_under_a_new_ca() {
     let dir = folder.path().join("node").display().to_string();
     let site = free_address();
     let restored = restore(backup, &dir, &site, &["--passphrase-file", &secret, "--new-ca", "--test"]);
-    assert!(restored.out.contains("raised to feature level 9"), "{restored:?}");
+    assert!(
+        restored.out.contains(&format!("raised from feature level 6 to {}", FeatureLevel::FLOOR)),
+        "{restored:?}"
+    );
     let _node = start_node(Path::new(&dir));
     let listing = until("the restored node answers", || async {
-        Some(run(&["passwords", "controllers", "--json", "--dir", &dir])).filter(|ran| ran.code == 0)
+        Some(run(&["password", "controllers", "--json", "--dir", &dir])).filter(|ran| ran.code == 0)
     })
     .await;
     assert!(!ca_file(&dir).contains(authority_in(&listing.out).trim()));

@@ -59,8 +59,8 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     assert_eq!(verified.code, 0, "{verified:?}");
 
     let mut latest = first;
-    for kind in ["keys", "offline"] {
-        let ran = run(&[kind, "rotate", "--dir", &voter]);
+    for kind in [&["key"][..], &["key", "offline"]] {
+        let ran = run(&[kind, &["rotate", "--dir", &voter]].concat());
         assert!(ran.code == 0 && ran.err.contains("take new backups"), "{ran:?}");
         let rotated = until("each node has a backup with the new key", || async {
             let shown = status(&schedule(&voter, &["show"]));

@@ -37,8 +37,8 @@ async fn a_site_learner_serves_a_reset_and_has_power_only_while_it_is_a_voter() 
         vec!["token", "create", "--api", "--name", "x", "--scope", "nodes"],
         vec!["config", "import", file],
         vec!["node", "remove", "1"],
-        vec!["replace", "1"],
-        vec!["tasks", "leavers", "--confirm", "5d1c0b7a9e3f2468"],
+        vec!["node", "replace", "1"],
+        vec!["realm", "task", "leavers", "--confirm", "5d1c0b7a9e3f2468"],
         vec!["history", "move", "--to", &database, "--clear-text", "--password-file", password],
     ] {
         let ran = run(&[verb.as_slice(), &["--dir", learner.data_dir()]].concat());

@@ -1,4 +1,4 @@
-//! `spe diagnose` finds and names each fault between a URL and the page. The tests simulate the faults with a web
+//! `computer diagnose` finds and names each fault between a URL and the page. The tests simulate the faults with a web
 //! server and a proxy. Tests with a domain and a real load balancer are end-to-end tests.
 
 mod site;
@@ -41,7 +41,7 @@ impl Found {
 
 fn diagnose(world: &World, arguments: &[&str]) -> Found {
     let authorities = world.authorities();
-    let fixed = ["spe", "diagnose", "--json", "--authorities", authorities.to_str().unwrap()];
+    let fixed = ["computer", "diagnose", "--json", "--authorities", authorities.to_str().unwrap()];
     Found::of(&run(&[&fixed[..], arguments].concat()))
 }
 
@@ -76,7 +76,7 @@ async fn a_way_without_a_fault_ends_at_the_page() {
     let found = diagnose(&world, &["--settings", file.path().to_str().unwrap()]);
     assert_eq!((found.code, found.wrong()), (0, vec![]), "{}", found.report);
     writeln!(file, "Nonsense = 1").unwrap();
-    let ran = run(&["spe", "diagnose", "--settings", file.path().to_str().unwrap()]);
+    let ran = run(&["computer", "diagnose", "--settings", file.path().to_str().unwrap()]);
     assert_eq!(ran.code, 64, "{ran:?}");
     assert!(ran.err.contains("Nonsense: the template has no such value"), "{}", ran.err);
 }

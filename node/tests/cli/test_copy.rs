@@ -1,4 +1,4 @@
-//! A copy from `restore --test` runs beside its realm and leaves it alone.
+//! A copy from `backup restore --test` runs beside its realm and leaves it alone.
 
 use crate::program::{free_address, run, run_with_input, start_node};
 use crate::realm::{Realm, until};
@@ -27,7 +27,7 @@ async fn a_test_copy_proves_a_user_and_changes_nothing_outside() {
     let address = outside.local_addr().unwrap().to_string();
     let dir = path("copy");
     let site = free_address();
-    let restore = ["restore", &backup, "--test", "--passphrase-file", "-", "--dir", &dir];
+    let restore = ["backup", "restore", &backup, "--test", "--passphrase-file", "-", "--dir", &dir];
     let node = ["--name", "copy", "--cluster-address", &address, "--site-address", &site];
     let restored = run_with_input(&[&restore[..], &node[..]].concat(), PASSPHRASE);
     assert_eq!(restored.code, 0, "{}", restored.err);

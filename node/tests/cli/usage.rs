@@ -28,10 +28,10 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
         (&["config", "export", "f", "--passphrase-file", "p"], "only a portable file is encrypted"),
         (&["config", "import", "f", "--key", "k"], "only a portable file is encrypted"),
         (&["backup"], "<FILE>"),
-        (&["recover", "file"], "unexpected argument"),
+        (&["realm", "recover", "file"], "unexpected argument"),
         (&["backup", "f", "--recipient", "x"], "passquorum backup keygen"),
         (&["config", "export", "file", "--tree", "tree"], "cannot be used with"),
-        (&["directory", "check", "--alias", "A", "--ou", "People"], "invalid value 'People'"),
+        (&["directory", "check", "--domain", "A", "--ou", "People"], "invalid value 'People'"),
         (
             &["directory", "delegate", "--form", "samba-tool", "--account", "a*", "--ou", "OU=a"],
             "use NAME or",
@@ -40,7 +40,7 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
             &["directory", "delegate", "--form", "dsacls", "--account", "C\\a", "--ou", "OU=a\"b,DC=c"],
             "cannot be written",
         ),
-        (&["profiles", "unregister", "--alias", "A"], "<--user <NAME>|--group <DN>|--ou <DN>>"),
+        (&["user", "unregister", "--domain", "A"], "<--user <NAME>|--group <DN>|--ou <DN>>"),
         (&["directory", "delegate", "--form", "openldap", "--account", "svc", "--ou", "ou=a"], "by its DN"),
         (
             &["directory", "delegate", "--form", "389", "--account", "uid=s", "--ou", "ou=a\\,b"],
@@ -61,9 +61,12 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
             ],
             "Active Directory only",
         ),
-        (&["spe", "diagnose"], "--server <SERVERS>"),
-        (&["spe", "diagnose", "--server", "http://dc1", "--bind-name", "x"], "use ldaps://host"),
-        (&["workflows", "import", "f", "--policy", "P", "--trust", "00:11"], "use the 64 hexadecimal digits"),
+        (&["computer", "diagnose"], "--server <SERVERS>"),
+        (&["computer", "diagnose", "--server", "http://dc1", "--account", "x"], "use ldaps://host"),
+        (
+            &["policy", "workflow", "import", "f", "--policy", "P", "--trust", "00:11"],
+            "use the 64 hexadecimal digits",
+        ),
         (&["doctor", "--explain", "PQ-NONSENSE"], "there is no code PQ-NONSENSE"),
     ];
     for (arguments, message) in wrong {
@@ -202,5 +205,22 @@ fn join_reports_each_servers_response() {
     assert_eq!(ran.code, 2, "{ran:?}");
     for address in closed {
         assert!(ran.err.contains(&format!("{address} cannot be reached")), "{}", ran.err);
+    }
+}
+
+#[test]
+fn a_removed_spelling_runs_no_other_command() {
+    for (line, message) in [
+        ("restore realm.backup", "unrecognized subcommand 'restore'"),
+        ("methods erase alice --yes", "unrecognized subcommand 'methods'"),
+        ("history erase alice --yes", "unrecognized subcommand 'erase'"),
+        ("passwords explain alice", "unrecognized subcommand 'passwords'"),
+        ("directory points remove CN=Old --yes", "unrecognized subcommand 'points'"),
+        ("upgrade finalize", "a similar subcommand exists: 'finalise'"),
+        ("user migrate-profiles --alias CORP", "unexpected argument '--alias'"),
+        ("user unregister --domain CORP --below OU=Left", "unexpected argument '--below'"),
+    ] {
+        let ran = run(&line.split(' ').collect::<Vec<_>>());
+        assert!(ran.code == 64 && ran.err.contains(message), "{line}: {ran:?}");
     }
 }

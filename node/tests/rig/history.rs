@@ -150,15 +150,15 @@ async fn an_erased_user_leaves_no_note(realm: &Realm, id: u64, server: &Postgres
 
     let dir = realm.data_dir(id);
     for (name, exists) in [("alice", true), ("nobody-at-all", false)] {
-        let unconfirmed = run(&["history", "erase", name, "--dir", &dir]);
+        let unconfirmed = run(&["user", "erase-history", name, "--dir", &dir]);
         assert_eq!(unconfirmed.code, 64, "it wants a confirmation");
         assert_eq!(unconfirmed.err.contains("exists today"), exists, "{unconfirmed:?}");
     }
     // This names her in a record that has no subject.
     let unregistered =
-        run(&["profiles", "unregister", "--alias", "DEMO", "--user", "alice", "--yes", "--dir", &dir]);
+        run(&["user", "unregister", "--domain", "DEMO", "--user", "alice", "--yes", "--dir", &dir]);
     assert_eq!(unregistered.code, 0, "{unregistered:?}");
-    let subject = json_of(&dir, &["history", "erase", "alice", "--yes"])["subject"].clone();
+    let subject = json_of(&dir, &["user", "erase-history", "alice", "--yes"])["subject"].clone();
     until_filled(realm, id, server, "one").await;
     assert_eq!(server.sql("one", ABOUT_ALICE).unwrap(), "0");
     let erased = server.sql("one", "SELECT subject FROM passquorum_entries WHERE event = 'history.erase'");
@@ -184,7 +184,7 @@ async fn the_password_survives_a_tree_and_a_new_key(dir: &str, folder: &Path) {
     };
     let before = sealed();
     assert!(before.is_string());
-    json_of(dir, &["keys", "rotate"]);
+    json_of(dir, &["key", "rotate"]);
     until("the password is sealed under the new key", || async { (sealed() != before).then_some(()) }).await;
     assert_eq!(json_of(dir, &["history", "status"])["database"]["problem"], Value::Null);
 }

@@ -12,8 +12,8 @@ fn a_node_is_made_and_recovered_by_the_owner_of_its_directory_only() {
     for verb in [
         [&["init"][..], &node].concat(),
         [&["join", "--token", "x", "--server", "https://127.0.0.1:1"][..], &node].concat(),
-        [&["restore", "file"][..], &node].concat(),
-        vec!["recover", "--dir", dir],
+        [&["backup", "restore", "file"][..], &node].concat(),
+        vec!["realm", "recover", "--dir", dir],
     ] {
         let ran = run(&verb);
         assert_eq!(ran.code, 64, "{verb:?}: {ran:?}");

@@ -7,8 +7,12 @@ use serde_json::Value;
 /// Runs a drill to its end and returns its report.
 pub(crate) fn drill(name: &str, more: &[&str]) -> Value {
     let folder = tempfile::tempdir().unwrap();
-    let output =
-        command().args(["drill", name, "--json"]).args(more).env("TMPDIR", folder.path()).output().unwrap();
+    let output = command()
+        .args(["realm", "drill", name, "--json"])
+        .args(more)
+        .env("TMPDIR", folder.path())
+        .output()
+        .unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert!(output.status.success(), "{name}: {stderr}{}", String::from_utf8_lossy(&output.stdout));
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{name} leaves something behind");

@@ -25,12 +25,16 @@ pub(crate) fn releases() -> Vec<String> {
     names
 }
 
-/// This part of each release that has it. Older releases lack some.
+/// This part of each release that has it. Only the previous release has the files about its interfaces.
 pub(crate) fn parts(name: &str) -> Vec<PathBuf> {
     let all = releases().into_iter().map(|release| golden().join(release).join(name));
     let parts: Vec<_> = all.filter(|part| part.exists()).collect();
     assert!(!parts.is_empty(), "no release has {name}");
     parts
+}
+
+pub(crate) fn release_of(part: &Path) -> &str {
+    part.strip_prefix(golden()).unwrap().iter().next().unwrap().to_str().unwrap()
 }
 
 pub(crate) fn read_json(path: &Path) -> Value {
@@ -48,9 +52,8 @@ pub(crate) fn hold(file: &str, offered: &BTreeSet<String>) {
         return golden.write_all((lines.join("\n") + "\n").as_bytes()).unwrap();
     }
     for path in parts(file) {
-        let release = path.strip_prefix(golden()).unwrap().iter().next().unwrap().to_str().unwrap();
         let text = std::fs::read_to_string(&path).unwrap();
-        report(release, file, lacks(&text.lines().collect(), offered));
+        report(release_of(&path), file, lacks(&text.lines().collect(), offered));
     }
 }
 

@@ -29,7 +29,7 @@ RealmAffinity = Svázat klienty s jednou sférou
 RealmAffinity_Help =
     Pokud v doméně publikuje spojovací body služby více sfér nebo produktů, klient použije nejnovější ze všech.
 
-    Povoleno: klient používá jen body této sféry. ID sféry zobrazí příkaz passquorum directory points list.
+    Povoleno: klient používá jen body této sféry. ID sféry zobrazí příkaz passquorum directory point list.
     Zakázáno nebo Není nakonfigurováno: klient použije libovolný bod. Pro offline resetování zůstává u sféry, ve které se zaregistroval.
 ConnectionAttempts = Omezit počet pokusů o připojení
 ConnectionAttempts_Help =

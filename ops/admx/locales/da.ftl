@@ -28,7 +28,7 @@ RealmAffinity = Bind klienter til ét realm
 RealmAffinity_Help =
     Hvis flere realms eller produkter udgiver tjenesteforbindelsespunkter i et domæne, bruger en klient det nyeste af dem alle.
 
-    Aktiveret: Klienten bruger kun punkterne fra dette realm. passquorum directory points list viser realmets id.
+    Aktiveret: Klienten bruger kun punkterne fra dette realm. passquorum directory point list viser realmets id.
     Deaktiveret eller ikke konfigureret: Klienten bruger et hvilket som helst punkt. Ved offlinenulstilling holder den sig til det realm, den er tilmeldt.
 ConnectionAttempts = Begræns antallet af forbindelsesforsøg
 ConnectionAttempts_Help =

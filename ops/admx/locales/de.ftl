@@ -28,7 +28,7 @@ RealmAffinity = Clients an einen Realm binden
 RealmAffinity_Help =
     Wenn mehrere Realms oder Produkte in einer Domäne Dienstverbindungspunkte veröffentlichen, verwendet ein Client den neuesten von allen.
 
-    Aktiviert: Der Client verwendet nur die Punkte dieses Realms. passquorum directory points list zeigt die ID des Realms.
+    Aktiviert: Der Client verwendet nur die Punkte dieses Realms. passquorum directory point list zeigt die ID des Realms.
     Deaktiviert oder nicht konfiguriert: Der Client verwendet einen beliebigen Punkt. Für das Offline-Zurücksetzen bleibt er bei dem Realm, bei dem er sich registriert hat.
 ConnectionAttempts = Verbindungsversuche begrenzen
 ConnectionAttempts_Help =

@@ -29,7 +29,7 @@ RealmAffinity = Bind clients to one realm
 RealmAffinity_Help =
     If several realms or products publish service connection points in a domain, a client uses the newest of them all.
 
-    Enabled: the client uses only the points of this realm. passquorum directory points list shows the realm's ID.
+    Enabled: the client uses only the points of this realm. passquorum directory point list shows the realm's ID.
     Disabled or not configured: the client uses any point. For offline reset it stays with the realm with which it enrolled.
 ConnectionAttempts = Limit the connection attempts
 ConnectionAttempts_Help =

@@ -28,7 +28,7 @@ RealmAffinity = Vincular los clientes a un solo realm
 RealmAffinity_Help =
     Si varios realms o productos publican puntos de conexión de servicio en un dominio, un cliente usa el más reciente de todos.
 
-    Habilitada: el cliente usa solo los puntos de este realm. El comando passquorum directory points list muestra el identificador del realm.
+    Habilitada: el cliente usa solo los puntos de este realm. El comando passquorum directory point list muestra el identificador del realm.
     Deshabilitada o no configurada: el cliente usa cualquier punto. Para el restablecimiento sin conexión, se mantiene en el realm en el que se inscribió.
 ConnectionAttempts = Limitar los intentos de conexión
 ConnectionAttempts_Help =

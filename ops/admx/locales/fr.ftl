@@ -28,7 +28,7 @@ RealmAffinity = Lier les clients à un seul realm
 RealmAffinity_Help =
     Si plusieurs realms ou produits publient des points de connexion de service dans un domaine, un client utilise le plus récent de tous.
 
-    Activé : le client n’utilise que les points de ce realm. La commande passquorum directory points list affiche l’ID du realm.
+    Activé : le client n’utilise que les points de ce realm. La commande passquorum directory point list affiche l’ID du realm.
     Désactivé ou non configuré : le client utilise n’importe quel point. Pour la réinitialisation hors connexion, il conserve le realm auprès duquel il s’est inscrit.
 ConnectionAttempts = Limiter les tentatives de connexion
 ConnectionAttempts_Help =

@@ -28,7 +28,7 @@ RealmAffinity = Associa i client a un solo realm
 RealmAffinity_Help =
     Se più realm o prodotti pubblicano punti di connessione del servizio in un dominio, un client usa il più recente di tutti.
 
-    Attivata: il client usa solo i punti di questo realm. Il comando passquorum directory points list mostra l’ID del realm.
+    Attivata: il client usa solo i punti di questo realm. Il comando passquorum directory point list mostra l’ID del realm.
     Disattivata o non configurata: il client usa qualsiasi punto. Per la reimpostazione offline resta con il realm presso cui si è registrato.
 ConnectionAttempts = Limita i tentativi di connessione
 ConnectionAttempts_Help =

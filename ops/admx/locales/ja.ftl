@@ -28,7 +28,7 @@ RealmAffinity = クライアントを 1 つの領域に固定する
 RealmAffinity_Help =
     複数の領域または製品がドメインにサービス接続ポイントを公開している場合、クライアントはその中で最新のものを使用します。
 
-    有効: クライアントはこの領域の接続ポイントだけを使用します。領域の ID は passquorum directory points list で確認できます。
+    有効: クライアントはこの領域の接続ポイントだけを使用します。領域の ID は passquorum directory point list で確認できます。
     無効または未構成: クライアントは任意の接続ポイントを使用します。オフラインリセットでは、登録先の領域を使い続けます。
 ConnectionAttempts = 接続の試行回数を制限する
 ConnectionAttempts_Help =

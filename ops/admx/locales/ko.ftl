@@ -28,7 +28,7 @@ RealmAffinity = 클라이언트를 하나의 영역에 바인딩
 RealmAffinity_Help =
     여러 영역(realm)이나 제품이 한 도메인에 서비스 연결 지점을 게시하면 클라이언트는 그중 최신 연결 지점을 사용합니다.
 
-    사용: 클라이언트가 이 영역의 연결 지점만 사용합니다. 영역 ID는 passquorum directory points list 명령으로 확인할 수 있습니다.
+    사용: 클라이언트가 이 영역의 연결 지점만 사용합니다. 영역 ID는 passquorum directory point list 명령으로 확인할 수 있습니다.
     사용 안 함 또는 구성되지 않음: 클라이언트가 어느 연결 지점이든 사용합니다. 오프라인 재설정에는 등록했던 영역을 계속 사용합니다.
 ConnectionAttempts = 연결 시도 횟수 제한
 ConnectionAttempts_Help =

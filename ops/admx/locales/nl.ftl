@@ -28,7 +28,7 @@ RealmAffinity = Clients aan één realm binden
 RealmAffinity_Help =
     Als meerdere realms of producten serviceverbindingspunten in een domein publiceren, gebruikt een client het nieuwste van allemaal.
 
-    Ingeschakeld: de client gebruikt alleen de punten van deze realm. De opdracht passquorum directory points list toont de id van de realm.
+    Ingeschakeld: de client gebruikt alleen de punten van deze realm. De opdracht passquorum directory point list toont de id van de realm.
     Uitgeschakeld of niet geconfigureerd: de client kan elk punt gebruiken. Voor offline opnieuw instellen blijft de client bij de realm waarbij deze is ingeschreven.
 ConnectionAttempts = Het aantal verbindingspogingen beperken
 ConnectionAttempts_Help =

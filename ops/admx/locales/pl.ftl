@@ -28,7 +28,7 @@ RealmAffinity = Powiąż klientów z jednym obszarem
 RealmAffinity_Help =
     Jeśli punkty połączenia z usługą publikuje w domenie kilka obszarów lub produktów, klient używa najnowszego ze wszystkich.
 
-    Włączone: klient używa tylko punktów tego obszaru. Identyfikator obszaru wyświetla polecenie passquorum directory points list.
+    Włączone: klient używa tylko punktów tego obszaru. Identyfikator obszaru wyświetla polecenie passquorum directory point list.
     Wyłączone lub Nie skonfigurowano: klient używa dowolnego punktu. Na potrzeby resetowania offline pozostaje przy obszarze, w którym się zarejestrował.
 ConnectionAttempts = Ogranicz liczbę prób połączenia
 ConnectionAttempts_Help =

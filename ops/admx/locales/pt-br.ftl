@@ -28,7 +28,7 @@ RealmAffinity = Vincular os clientes a um único realm
 RealmAffinity_Help =
     Se vários realms ou produtos publicarem pontos de conexão de serviço em um domínio, o cliente usará o mais recente de todos.
 
-    Habilitado: o cliente usa somente os pontos deste realm. O comando passquorum directory points list mostra a ID do realm.
+    Habilitado: o cliente usa somente os pontos deste realm. O comando passquorum directory point list mostra a ID do realm.
     Desabilitado ou não configurado: o cliente usa qualquer ponto. Para a redefinição offline, ele permanece no realm em que se registrou.
 ConnectionAttempts = Limitar as tentativas de conexão
 ConnectionAttempts_Help =

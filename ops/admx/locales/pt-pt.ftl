@@ -28,7 +28,7 @@ RealmAffinity = Associar os clientes a um único realm
 RealmAffinity_Help =
     Se vários realms ou produtos publicarem pontos de ligação de serviço num domínio, o cliente utiliza o mais recente de todos.
 
-    Ativado: o cliente utiliza apenas os pontos deste realm. O comando passquorum directory points list mostra o ID do realm.
+    Ativado: o cliente utiliza apenas os pontos deste realm. O comando passquorum directory point list mostra o ID do realm.
     Desativado ou não configurado: o cliente utiliza qualquer ponto. Para a reposição offline, mantém-se no realm em que se inscreveu.
 ConnectionAttempts = Limitar as tentativas de ligação
 ConnectionAttempts_Help =

@@ -28,7 +28,7 @@ RealmAffinity = Bind klienter till en sfär
 RealmAffinity_Help =
     Om flera sfärer (realms) eller produkter publicerar tjänstanslutningspunkter i en domän använder en klient den nyaste av dem alla.
 
-    Aktiverad: klienten använder bara den här sfärens punkter. passquorum directory points list visar sfärens ID.
+    Aktiverad: klienten använder bara den här sfärens punkter. passquorum directory point list visar sfärens ID.
     Inaktiverad eller inte konfigurerad: klienten använder vilken punkt som helst. För offlineåterställning håller den sig till sfären där den registrerades.
 ConnectionAttempts = Begränsa antalet anslutningsförsök
 ConnectionAttempts_Help =

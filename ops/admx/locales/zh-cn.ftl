@@ -28,7 +28,7 @@ RealmAffinity = 将客户端绑定到一个领域
 RealmAffinity_Help =
     如果多个领域或产品在一个域中发布服务连接点，客户端会使用其中最新的一个。
 
-    已启用：客户端仅使用此领域的连接点。passquorum directory points list 会显示领域的 ID。
+    已启用：客户端仅使用此领域的连接点。passquorum directory point list 会显示领域的 ID。
     已禁用或未配置：客户端使用任意连接点。对于脱机重置，客户端会继续使用其注册的领域。
 ConnectionAttempts = 限制连接尝试次数
 ConnectionAttempts_Help =

@@ -28,7 +28,7 @@ RealmAffinity = 將用戶端繫結至單一領域
 RealmAffinity_Help =
     如果有多個領域或產品在網域中發佈服務連接點，用戶端會使用其中最新的一個。
 
-    已啟用：用戶端只使用此領域的連接點。passquorum directory points list 會顯示領域的識別碼。
+    已啟用：用戶端只使用此領域的連接點。passquorum directory point list 會顯示領域的識別碼。
     已停用或尚未設定：用戶端會使用任何連接點。至於離線重設，用戶端會繼續使用當初註冊的領域。
 ConnectionAttempts = 限制連線嘗試次數
 ConnectionAttempts_Help =

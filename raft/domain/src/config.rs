@@ -73,7 +73,6 @@ use crate::config::admin_role::AdministratorGroup;
 use crate::policy::ManagementPolicy;
 use crate::policy::scope::RoleScope;
 
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, PolicyId, Revision};
 
 use crate::types::time::Span;
@@ -110,19 +109,6 @@ impl ConfigChange {
             part
         } else {
             Self::Replace(Box::new(next))
-        }
-    }
-
-    /// The lowest feature level that allows this change.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        match self {
-            Self::PutConnection(connection) => connection.required_level(),
-            Self::SetGeneral(general) => general.required_level(),
-            Self::Replace(config) => config.required_level(),
-            Self::PutPolicy(policy) => policy.required_level(),
-            Self::SetAdministrators(groups) => AdministratorGroup::required_level(groups),
-            Self::RemoveConnection(_) | Self::RemovePolicy(_) | Self::SetHelpdesk(_) => FeatureLevel::START,
         }
     }
 }
@@ -198,16 +184,6 @@ impl RealmConfig {
         }
     }
 
-    /// The lowest feature level that allows this configuration.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        let connections = self.connections.iter().map(DomainConnection::required_level);
-        let policies = self.policies.iter().map(ManagementPolicy::required_level);
-        let others =
-            [self.general.required_level(), AdministratorGroup::required_level(&self.administrators)];
-        connections.chain(policies).chain(others).max().unwrap_or_default()
-    }
-
     #[must_use]
     pub fn connection(&self, id: ConnectionId) -> Option<&DomainConnection> {
         self.connections.iter().find(|connection| connection.id == id)
@@ -220,15 +196,15 @@ impl RealmConfig {
 
     /// Applies a change and raises the revision. If the result is invalid, returns a message for each problem.
     pub fn with_change(&self, change: ConfigChange) -> Result<Self, Vec<ConfigProblem>> {
-        self.with_change_at_level(change, FeatureLevel::CURRENT)
+        self.with_change_by(change, ValidationRules::Current)
             .map_err(|errors| errors.into_iter().map(ConfigProblem::from).collect())
     }
 
     /// Like [`Self::with_change`], but returns the problems as codes, the form that the state stores.
-    pub(crate) fn with_change_at_level(
+    pub(crate) fn with_change_by(
         &self,
         change: ConfigChange,
-        level: FeatureLevel,
+        rules: ValidationRules,
     ) -> Result<Self, Vec<InvalidField>> {
         let mut next = self.clone();
         match change {
@@ -250,7 +226,7 @@ impl RealmConfig {
             ConfigChange::Replace(config) => next = *config,
         }
         next.revision = self.revision.next();
-        let mut validator = next.validate(level);
+        let mut validator = next.validate(rules);
         validator.check_full_role_remains(self, &next);
         let problems = validator.problems;
         if problems.is_empty() { Ok(next) } else { Err(problems) }
@@ -259,20 +235,20 @@ impl RealmConfig {
     /// Validates the configuration and returns a message for each problem.
     #[must_use]
     pub fn problems(&self) -> Vec<ConfigProblem> {
-        self.invalid_fields(FeatureLevel::CURRENT).into_iter().map(ConfigProblem::from).collect()
+        self.invalid_fields(ValidationRules::Current).into_iter().map(ConfigProblem::from).collect()
     }
 
-    pub(crate) fn invalid_fields(&self, level: FeatureLevel) -> Vec<InvalidField> {
-        self.validate(level).problems
+    pub(crate) fn invalid_fields(&self, rules: ValidationRules) -> Vec<InvalidField> {
+        self.validate(rules).problems
     }
 
-    fn validate(&self, level: FeatureLevel) -> ConfigValidator {
+    fn validate(&self, rules: ValidationRules) -> ConfigValidator {
         let connections =
             self.connections.iter().map(|connection| (connection.id, connection.has_users())).collect();
         let sends_email = self.general.email.is_some();
         let factors = self.general.factors.clone();
         let mut validator =
-            ConfigValidator { level, connections, sends_email, factors, problems: Vec::new() };
+            ConfigValidator { rules, connections, sends_email, factors, problems: Vec::new() };
         validator.check_text("general.organisation", &self.general.organisation, 1..=100);
         validator.check_lockout("general.source_limit", &self.general.source_limit);
         for (index, policy) in self.policies.iter().enumerate() {
@@ -310,7 +286,7 @@ impl RealmConfig {
                 validator.add_error("general.logon.search".to_owned(), ValidationError::HiddenNames);
             }
         }
-        validator.problems.extend(self.general.branding.validate(level));
+        validator.problems.extend(self.general.branding.validate(rules));
         validator.check_webhooks("general.webhooks", &self.general.webhooks);
         validator.check_factor_settings("general.factors", &self.general.factors);
         validator.check_leavers("general.leavers", &self.general.leavers);
@@ -384,9 +360,17 @@ fn remove<T>(
     Ok(())
 }
 
+/// The rules by which a configuration is validated. A log replays each refusal by the rules of its time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ValidationRules {
+    /// They refuse StartTLS, and a logo of more than 24 KiB.
+    Original,
+    Current,
+}
+
 /// Collects the problems of a configuration. Each part adds its checks beside its fields.
 struct ConfigValidator {
-    level: FeatureLevel,
+    rules: ValidationRules,
     /// The connections, and whether each has users.
     connections: BTreeMap<ConnectionId, bool>,
     /// Whether the realm has mail servers.

@@ -25,7 +25,6 @@ pub mod workflow;
 use self::enforcement::EnforcementRules;
 use self::first_password::FirstPasswordSettings;
 use self::helpdesk::HelpdeskPolicy;
-use self::helpdesk::HelpdeskTask;
 use self::methods::MethodList;
 use self::password_rules::PasswordRule;
 use self::qa::QaPolicy;
@@ -35,7 +34,6 @@ use self::workflow::{Activity, Identifier, NotificationEvent, Workflow, Workflow
 use crate::authentication::lockout::LockoutSettings;
 use crate::email::{NoticeRecipients, PolicyEmail};
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{PolicyId, WorkflowId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -102,38 +100,6 @@ impl ManagementPolicy {
     #[must_use]
     pub fn tracks_registration(&self) -> bool {
         self.enforcement.registration.is_some() || self.safeguards.registration_days.is_some()
-    }
-
-    /// The lowest feature level that allows this policy.
-    pub(crate) fn required_level(&self) -> FeatureLevel {
-        if self.safeguards.outside_private_address || self.safeguards.outside_change_needs_method {
-            return FeatureLevel::ELEVENTH;
-        }
-        if self.safeguards.allow_smart_card_passwords || self.safeguards.registration_days.is_some() {
-            return FeatureLevel::TENTH;
-        }
-        if self.safeguards.needs_ninth_level() || !self.email.is_default() {
-            return FeatureLevel::NINTH;
-        }
-        let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
-        if self.methods.is_some()
-            || !self.safeguards.is_default()
-            || !self.first_password.is_default()
-            || !self.connected_systems.is_empty()
-            || self.helpdesk.tasks.contains(&HelpdeskTask::SendFirstPasswordLink)
-            || self.helpdesk.passcode_hours.is_some()
-            || self.password_policy().refuses_common()
-            || activities.clone().any(Activity::needs_eighth_level)
-            || activities
-                .clone()
-                .flat_map(Activity::readable_attributes)
-                .any(|attribute| attribute.needs_eighth_level())
-        {
-            return FeatureLevel::EIGHTH;
-        }
-        let needs_seventh =
-            self.helpdesk.needs_seventh_level() || activities.any(Activity::needs_seventh_level);
-        if needs_seventh { FeatureLevel::SEVENTH } else { FeatureLevel::START }
     }
 
     /// Whether it has a workflow in which a passcode proves the user's identity.

@@ -145,7 +145,6 @@ pub struct ClusterStatus {
     /// Whether this node's clock is near enough to the majority's for it to lead and to write.
     pub clock_fit: bool,
     /// Whether a majority of the voters has accepted this node since it started. Until then it may be a stale copy.
-    #[serde(default = "default_true")]
     pub takes_part: bool,
     #[serde(default)]
     pub log: LogPositions,
@@ -154,11 +153,6 @@ pub struct ClusterStatus {
     pub state_bytes: u64,
     /// Every member that was not removed.
     pub members: Vec<MemberStatus>,
-}
-
-/// The default for nodes of an earlier release, which do not report whether they take part.
-fn default_true() -> bool {
-    true
 }
 
 /// Indexes of a node's log; 0 if there is nothing yet.
@@ -181,10 +175,10 @@ pub struct MemberStatus {
     pub name: String,
     /// Its current role in the cluster: a voter that is still catching up counts as a learner.
     pub role: MemberRole,
-    /// Its intended role; programs of feature level 6 do not report it.
+    /// Its intended role.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub joined_as: Option<NodeRole>,
-    /// Where other nodes reach it; programs of feature level 6 do not report it.
+    /// Where other nodes reach it.
     #[serde(default)]
     pub cluster_address: String,
     pub leader: bool,
@@ -200,7 +194,7 @@ pub struct MemberStatus {
     /// Whether it lacks an entry that the leader has had for some seconds, or its disk has failed or is full.
     #[serde(rename = "stalled", default, skip_serializing_if = "std::ops::Not::not")]
     pub is_stalled: bool,
-    /// The engine that it last reported to this node. Programs of earlier releases report none.
+    /// The engine that it last reported to this node.
     #[serde(default)]
     pub engine: Option<StorageEngine>,
     #[serde(flatten)]
@@ -310,11 +304,8 @@ pub fn random_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
     uuid::Builder::from_random_bytes(bytes).into_uuid()
 }
 
-/// The header in which a joining node reports the feature level that it supports. It cannot go in the body, since older
-/// voters refuse unknown fields there.
+/// The header in which a joining node reports the feature level that it supports.
 pub const SUPPORTED_LEVEL_HEADER: &str = "passquorum-supported-level";
-/// The header in which it names its storage engine, if its operator has chosen one.
-pub const STORAGE_ENGINE_HEADER: &str = "passquorum-storage-engine";
 
 /// What a joining node sends.
 #[derive(Clone, Serialize, Deserialize)]
@@ -325,10 +316,9 @@ pub struct JoinRequest {
     pub node: crate::state::command::NewNode,
     /// Certificate signing request (PKCS#10, PEM) for the node's own key; its subject is ignored.
     pub csr: String,
-    /// Voters of earlier releases refuse a request with it, before they use the token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone: Option<Zone>,
-    /// Refuses a token for a role with keys. Voters of earlier releases refuse every request with it.
+    /// Refuses a token for a role with keys.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub dmz_only: bool,
 }

@@ -16,7 +16,6 @@ pub use signing_key::{ParseSigningKeyError, SigningKey};
 pub use url::{ParseWebhookUrlError, WebhookUrl};
 
 use crate::types::blob::Blob;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use crate::types::sealed::Sealed;
 use serde::{Deserialize, Serialize};
@@ -150,17 +149,5 @@ impl Webhook {
     #[must_use]
     pub fn has_secret(&self) -> bool {
         !self.url.is_syslog() || self.secret != *NO_SECRET
-    }
-
-    /// The lowest feature level that allows this webhook.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        let has_client =
-            self.token_url.is_some() || !self.token_client.is_empty() || !self.token_scope.is_empty();
-        if self.credential.is_some() || has_client || self.line_feed {
-            return FeatureLevel::EIGHTH;
-        }
-        let fits_start_level = self.format.is_native() && self.details.is_empty() && !self.url.is_syslog();
-        if fits_start_level { FeatureLevel::START } else { FeatureLevel::SEVENTH }
     }
 }

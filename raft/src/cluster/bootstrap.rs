@@ -9,7 +9,6 @@ use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::RaftLogReader as _;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::{LogId, Membership, log_id};
 use passquorum_storage::{EngineKind, MemberRecords, RaftStore, StoreError};
@@ -55,8 +54,7 @@ impl RecoveredState {
     pub fn is_newer_than(&self, other: &Self) -> bool {
         let rank = |copy: &Self| {
             let epoch = copy.state.realm().map(|realm| realm.epoch);
-            // Below that level, the voters' state does not show that a rollback was accepted.
-            let is_ahead = copy.is_ahead && copy.state.level() >= FeatureLevel::ELEVENTH;
+            let is_ahead = copy.is_ahead && copy.state.records_accepted_rollbacks();
             (epoch, copy.state.rollback_accepted_at(), copy.newer_copy.is_none(), is_ahead, copy.log_end)
         };
         rank(self) > rank(other)

@@ -108,7 +108,7 @@ impl UpgradeAdmin for Cluster {
     }
 
     async fn finalise_upgrade(&self, actor: Actor) -> Result<FeatureLevel, MembershipError> {
-        self.member.finalise_upgrade(actor).await
+        self.member.raise_to(FeatureLevel::CURRENT, actor).await
     }
 }
 
@@ -152,8 +152,7 @@ impl Cluster {
         member.dispatcher.forward(&member.peers, kind, &voters, request, resend, is_cut_off).await
     }
 
-    /// Does the same from one node that holds keys to another. Each of `nodes` must have sent a health report, since
-    /// earlier releases cannot read this request.
+    /// Does the same from one node that holds keys to another.
     ///
     /// # Errors
     /// Returns [`GatewayError`].
@@ -196,9 +195,22 @@ impl Cluster {
         self.member.probe_readiness(sync_disk).await;
     }
 
-    /// Exchanges findings and supported feature levels with the other members, until it is dropped.
+    /// Exchanges findings with the other members, until it is dropped.
     pub async fn exchange_health(&self) {
-        tokio::join!(self.member.exchange_health(), self.member.report_unfinished_upgrade());
+        self.member.exchange_health().await;
+    }
+
+    /// Has the realm raised to the floor, and reports what an upgrade waits for, until it is dropped.
+    pub async fn follow_upgrade(&self) {
+        self.member.follow_upgrade().await;
+    }
+
+    /// Raises the realm to the floor, and no further.
+    ///
+    /// # Errors
+    /// A node does not answer or does not support the floor, or there is no quorum.
+    pub async fn raise_to_floor(&self) -> Result<FeatureLevel, MembershipError> {
+        self.member.raise_to(FeatureLevel::FLOOR, Actor::Realm).await
     }
 
     /// The voters that a DMZ node can reach.

@@ -9,7 +9,7 @@ use crate::replication::peer::{PeerClient, PeerError};
 use crate::transport::client::CallError;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
-use crate::wire::consensus::{AppendRequest, AppendResponse, VoteRequest, VoteResponse};
+use crate::wire::consensus::{AppendRequest, AppendResponse, TransferRequest, VoteRequest, VoteResponse};
 use crate::wire::{
     EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
     SnapshotBegin, SnapshotLength, WireMessage,
@@ -89,7 +89,8 @@ impl Cluster {
                 send::<_, PreVoteResponse>(&peer, PeerRequestKind::PreVote, &rpc).await
             }
             RogueRequest::Elect => {
-                send::<_, EmptyMessage>(&peer, PeerRequestKind::Elect, &EmptyMessage).await
+                let transfer = TransferRequest { leader, last_log_id: member.durable.last_appended() };
+                send::<_, EmptyMessage>(&peer, PeerRequestKind::Elect, &transfer).await
             }
             RogueRequest::Leave => {
                 send::<_, EmptyMessage>(&peer, PeerRequestKind::Expel, &EmptyMessage).await

@@ -8,7 +8,9 @@ use crate::transport::frame::PeerRefusal;
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::PeerRequestKind;
 use crate::transport::server::PeerService;
-use crate::wire::consensus::{AppendRequest, AppendResponse, TransferVoteRequest, VoteRequest};
+use crate::wire::consensus::{
+    AppendRequest, AppendResponse, TransferRequest, TransferVoteRequest, VoteRequest,
+};
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
     AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, LogPosition, MembershipChange,
@@ -136,7 +138,7 @@ impl PeerService for Member {
                 self.snapshot_receiver.install(&self.raft, peer.node, install).await?.into_response()
             }
             PeerRequestKind::Elect => {
-                self.handle_transfer(peer.node, &payload).await?;
+                self.handle_transfer(peer.node, TransferRequest::decode_request(&payload)?).await?;
                 EmptyMessage.into_response()
             }
             PeerRequestKind::Membership => {

@@ -3,15 +3,14 @@
 //! The leader pauses proposals and reads until its successor has the whole log. openraft then holds the election, in which no voter
 //! waits for the lease. Its own trigger is not used, because a transfer that it has begun cannot be called off when the successor refuses.
 
-use super::older_peers;
 use crate::member::Member;
 use crate::member::internal::silence_error;
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
+use crate::wire::EmptyMessage;
 use crate::wire::consensus::TransferRequest;
-use crate::wire::{EmptyMessage, WireMessage as _};
 use openraft::raft::TransferLeaderRequest;
 use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::MembershipError;
@@ -28,25 +27,21 @@ const ELECTION_RETRY_DELAY: Duration = Duration::from_millis(300);
 const MAX_ELECTION_ATTEMPTS: u32 = 5;
 
 /// Ends the transfer in every case, even if its caller has gone.
-struct TransferGuard<'a, F: Fn()> {
-    is_transferring: &'a AtomicBool,
-    resume_heartbeats: F,
-}
+struct TransferGuard<'a>(&'a AtomicBool);
 
-impl<'a, F: Fn()> TransferGuard<'a, F> {
-    fn try_acquire(is_transferring: &'a AtomicBool, resume_heartbeats: F) -> Option<Self> {
+impl<'a> TransferGuard<'a> {
+    fn try_acquire(is_transferring: &'a AtomicBool) -> Option<Self> {
         // No guard may be built here: dropping it would end the transfer of another caller.
         if is_transferring.swap(true, Ordering::SeqCst) {
             return None;
         }
-        Some(Self { is_transferring, resume_heartbeats })
+        Some(Self(is_transferring))
     }
 }
 
-impl<F: Fn()> Drop for TransferGuard<'_, F> {
+impl Drop for TransferGuard<'_> {
     fn drop(&mut self) {
-        (self.resume_heartbeats)();
-        self.is_transferring.store(false, Ordering::SeqCst);
+        self.0.store(false, Ordering::SeqCst);
     }
 }
 
@@ -63,25 +58,15 @@ impl Member {
             }
             self.wait_for_log(target).await?;
         }
-        let resume_heartbeats = || self.raft.runtime_config().heartbeat(true);
-        let Some(guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
+        let Some(guard) = TransferGuard::try_acquire(&self.is_transferring) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
         let vote = self.metrics.borrow_watched().vote;
         self.wait_for_log(target).await?;
-        let has_older_peers = self.may_have_older_peers();
-        if has_older_peers {
-            self.let_lease_expire().await;
-        }
         let peer = self.peer(target, address);
         for _ in 0..MAX_ELECTION_ATTEMPTS {
-            let response = if has_older_peers {
-                older_peers::request_election(&peer, ELECTION_RETRY_DELAY).await
-            } else {
-                let request = TransferRequest { leader: vote, last_log_id: self.durable.last_appended() };
-                peer.send(PeerRequestKind::Elect, &request, ELECTION_RETRY_DELAY).await
-            };
-            match response {
+            let request = TransferRequest { leader: vote, last_log_id: self.durable.last_appended() };
+            match peer.send(PeerRequestKind::Elect, &request, ELECTION_RETRY_DELAY).await {
                 // Without an immediate heartbeat, another voter would soon become leader.
                 Err(PeerError::Call(CallError::Refused(refusal))) if to.is_some() => {
                     tracing::warn!(node = %target, %refusal, "the next leader refuses to start an election");
@@ -112,7 +97,11 @@ impl Member {
     }
 
     /// Stands for election at the request of a peer.
-    pub(crate) async fn handle_transfer(&self, from: NodeId, payload: &[u8]) -> Result<(), PeerRefusal> {
+    pub(crate) async fn handle_transfer(
+        &self,
+        from: NodeId,
+        TransferRequest { leader, last_log_id }: TransferRequest,
+    ) -> Result<(), PeerRefusal> {
         // A node that has just started compares its clock in a moment.
         let mut clock = self.integrity.clock.subscribe();
         drop(timeout(self.tuning.lease(), clock.wait_for(|clock| clock.compared)).await);
@@ -125,9 +114,6 @@ impl Member {
         }
         // Neither another voter nor this node's timer may start the next term before this election is decided.
         self.leader_contact.record_new_term();
-        let Ok(TransferRequest { leader, last_log_id }) = TransferRequest::decode(payload) else {
-            return self.handle_election_request().await;
-        };
         let Ok(_one_at_a_time) = self.election_lock.try_lock() else { return Ok(()) };
         let request = TransferLeaderRequest::new(leader, self.node.0, last_log_id);
         let Ok(Ok(())) = self.raft.handle_transfer_leader(request).await else {
@@ -197,8 +183,8 @@ mod tests {
     #[test]
     fn a_refused_transfer_does_not_end_the_running_one() {
         let is_transferring = AtomicBool::new(false);
-        let running = TransferGuard::try_acquire(&is_transferring, || {});
-        assert!(TransferGuard::try_acquire(&is_transferring, || {}).is_none());
+        let running = TransferGuard::try_acquire(&is_transferring);
+        assert!(TransferGuard::try_acquire(&is_transferring).is_none());
         assert!(is_transferring.load(Ordering::SeqCst));
         drop(running);
         assert!(!is_transferring.load(Ordering::SeqCst));

@@ -66,8 +66,8 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
         PeerRequestKind::Position => drop(LogPosition::decode_request(payload)),
         PeerRequestKind::Renew => drop(RenewalRequest::decode_request(payload)),
         PeerRequestKind::Health => drop(HealthMessage::decode(payload)),
-        PeerRequestKind::Elect
-        | PeerRequestKind::ReadIndex
+        PeerRequestKind::Elect => drop(TransferRequest::decode_request(payload)),
+        PeerRequestKind::ReadIndex
         | PeerRequestKind::Report
         | PeerRequestKind::Digests
         | PeerRequestKind::Members

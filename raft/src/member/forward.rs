@@ -82,7 +82,7 @@ impl Member {
         }
     }
 
-    /// Refuses actions that the realm's feature level does not allow, before they are sent. A leader of an earlier
+    /// Refuses actions that the realm's feature level does not allow, before they are sent. A leader of the previous
     /// release would not understand them. This node may be behind, so it checks again after a linearizable read.
     async fn check_level(&self, action: &Action) -> Result<(), ProposeError> {
         let needs = action.required_level();

@@ -4,12 +4,10 @@ use crate::member::Member;
 use crate::transport::client::CallError;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
-use crate::wire::{LevelResponse, WireMessage};
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::health_report::HealthMessage;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
@@ -70,16 +68,6 @@ impl Member {
         role: NodeRole,
         address: &str,
     ) -> Result<Option<HealthMessage>, CallError> {
-        // An older program ends the shared connection at an unknown request. Its node may go back to it at any time.
-        if self.state().level() < FeatureLevel::NINTH {
-            let response = self
-                .peers
-                .call(node, address, PeerRequestKind::Level, Bytes::new(), RESPONSE_TIMEOUT)
-                .await?;
-            if !LevelResponse::decode(&response).is_ok_and(|support| support.level >= FeatureLevel::NINTH) {
-                return Ok(None);
-            }
-        }
         let request = self.board.request_for(node);
         let request = if role.holds_keys() { request } else { request.redact_for_dmz() };
         let payload = Bytes::from(request.encode());

@@ -4,7 +4,6 @@ use crate::member::Member;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
 use passquorum_async_methods::async_methods;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
 
@@ -19,13 +18,10 @@ pub trait HistorySource: Send + Sync {
 }
 
 impl Member {
-    /// The other voters. Programs of feature level 6 do not know the request, so there are none below level 7.
+    /// The other voters.
     pub(crate) fn history_sources(&self) -> Vec<NodeId> {
         let state = self.state();
-        if state.level() < FeatureLevel::SEVENTH {
-            return Vec::new();
-        }
-        if state.level() >= FeatureLevel::NINTH && self.voters().into_iter().eq([self.node.0]) {
+        if self.voters().into_iter().eq([self.node.0]) {
             // After a switch, a site learner has what the only voter has not copied yet.
             let others = state.instances().filter(|node| node.is_active() && node.id != self.node);
             return others.filter(|node| node.role.holds_keys()).map(|node| node.id).collect();

@@ -13,7 +13,6 @@ use futures::future::join_all;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
@@ -81,7 +80,7 @@ impl Member {
 
     /// The answers of the site learners, if this node is a voter.
     pub(crate) async fn fetch_positions(&self) -> Vec<(NodeId, LogPosition)> {
-        if self.role() != NodeRole::Voter || self.state().level() < FeatureLevel::ELEVENTH {
+        if self.role() != NodeRole::Voter || !self.state().records_accepted_rollbacks() {
             return Vec::new();
         }
         let own = &self.position();

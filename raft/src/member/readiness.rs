@@ -4,7 +4,7 @@
 //!
 //! A DMZ node also needs a voter that takes its steps. A connection does not show that: a voter connects as soon as it runs,
 //! since the node needs the connection to be welcomed and to learn of the leader. So the node asks with an empty step,
-//! which voters of every release either decline or answer without doing anything.
+//! which a voter either declines or answers without doing anything.
 
 use crate::member::{LeaderLocation, Member};
 use crate::transport::client::CallError;

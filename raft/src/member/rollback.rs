@@ -9,7 +9,6 @@ use crate::types::CommandBatch;
 use crate::wire::LogPosition;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::{FindingCode, Severity};
 use passquorum_domain::types::ids::NodeId;
@@ -80,7 +79,7 @@ impl Member {
             format!("{} Then {}", ErrorCode::RolledBack.remedy(), rejoin_advice(node))
         };
         let mut finding = Finding::new(FindingCode::RolledBack, what, remedy).on(node);
-        if self.role().holds_keys() && self.state().level() >= FeatureLevel::ELEVENTH {
+        if self.role().holds_keys() {
             STOP_IMPACT.clone_into(&mut finding.impact);
         }
         self.board.set("rollback", vec![finding]);

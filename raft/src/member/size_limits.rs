@@ -12,13 +12,12 @@ use passquorum_domain::state::label::{Label, LabelKey};
 use passquorum_domain::state::{RealmState, StateCell};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::document::JsonDocument;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 /// The largest configuration. A rollback, or applying a tree, sends the whole configuration in one command.
 const MAX_CONFIG_BYTES: usize = RealmConfig::MAX_BYTES;
 const _: () = assert!(MAX_CONFIG_BYTES + 64 * 1024 <= MAX_COMMAND_BYTES);
-/// The largest size of all labels: half of the largest snapshot that the first two releases accept.
+/// The largest size of all labels.
 const MAX_TOTAL_LABEL_BYTES: usize = 512 * 1024 * 1024;
 
 /// Whether the state may grow by what this action adds.
@@ -40,8 +39,7 @@ pub(crate) fn has_room(state: &RealmState, action: &Action) -> bool {
 /// Whether a state of this encoded size is too large for what the action adds. Earlier passwords and counters are always accepted:
 /// without them a rule would be silently off.
 pub(crate) fn is_full(state: &RealmState, state_bytes: u64, action: &Action) -> bool {
-    // Feature level 7 does not know the refusal.
-    if state_bytes < MAX_STATE_BYTES || state.level() < FeatureLevel::EIGHTH {
+    if state_bytes < MAX_STATE_BYTES {
         return false;
     }
     match action {
@@ -161,8 +159,6 @@ mod tests {
             emails: Vec::new(),
         };
         let mut state = RealmState::default();
-        assert!(!is_full(&state, MAX_STATE_BYTES, &add(CredentialKind::App)), "before level 8");
-        state.restore_cell(CellKey::Level, StateCell::Level(FeatureLevel::EIGHTH)).unwrap();
         let codes = StateCell::Credential(credential(CredentialKind::RecoveryCodes));
         state.restore_cell(CellKey::Credential(subject, id), codes).unwrap();
         assert!(!is_full(&state, MAX_STATE_BYTES - 1, &add(CredentialKind::App)));

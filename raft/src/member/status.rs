@@ -92,9 +92,7 @@ impl Member {
     }
 
     fn store_report(&self, at: Instant, leader: NodeId, report: Option<LeaderReport>) {
-        let Some(mut report) = report else { return };
-        // A leader of release 0.4.0 does not look at disks.
-        report.quorum &= self.is_writable_majority(leader, |_| true);
+        let Some(report) = report else { return };
         self.update_trust(leader, report.quorum);
         let due = match self.due_entries(report.term) {
             Some(due) if at < due.sampled_at + MAX_ENTRY_DELAY => due,

@@ -8,7 +8,6 @@ use futures::future::join_all;
 use passquorum_domain::ports::{MembershipError, RemovalMode};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::Instance;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -64,7 +63,7 @@ impl Member {
     async fn is_reached_at(&self, node: NodeId, address: &str) -> bool {
         let others = self.active_nodes_except(node);
         // A leader may reach itself where no other host does, and the other way round.
-        if node == self.node && self.state().level() >= FeatureLevel::TENTH {
+        if node == self.node {
             let request = ReachRequest(vec![(node, address.to_owned())]);
             let mut calls = Vec::new();
             for other in &others {
@@ -86,7 +85,7 @@ impl Member {
         node: NodeId,
         removal: RemovalMode,
     ) -> Result<(), MembershipError> {
-        if node == self.node || self.state().level() < FeatureLevel::TENTH {
+        if node == self.node {
             return Ok(());
         }
         let mut others = self.active_nodes_except(node);

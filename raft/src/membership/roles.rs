@@ -17,7 +17,6 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -47,21 +46,13 @@ impl Member {
         if !self.role().holds_keys() {
             return Err(self.forbidden_error().into());
         }
-        let level = self.read_linearizable().await.map_err(|_| ProposeError::NoQuorum)?.level();
-        let request = async {
-            if level < FeatureLevel::NINTH {
-                return Err(MembershipError::from(ProposeError::LevelTooLow {
-                    needs: FeatureLevel::NINTH,
-                    level,
-                }));
-            }
-            self.change_membership(MembershipChange::Roles { change, removal, actor }).await.map(drop)
-        };
+        self.read_linearizable().await.map_err(|_| ProposeError::NoQuorum)?;
+        let request = self.change_membership(MembershipChange::Roles { change, removal, actor });
         // A node that demotes itself may lose the answer, and may not ask again.
         tokio::select! {
             biased;
             true = self.wait_until_applied(change) => Ok(()),
-            result = request => result,
+            result = request => result.map(drop),
         }
     }
 

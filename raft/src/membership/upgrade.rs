@@ -1,6 +1,7 @@
 //! The realm's feature level: which levels the nodes support, and how it rises.
 //!
-//! The answers of the nodes are never stored; each check asks again.
+//! A realm below the floor rises to it by itself, and an operator raises it further. The answers of the nodes are never stored;
+//! each check asks again.
 //!
 //! From level [`SHARED_NAME_LEVEL`] on, the certificate of every node has a name that it shares with others, so that load
 //! balancers can identify nodes by it. So the level rises to that only after each node has presented such a
@@ -16,7 +17,7 @@ use crate::wire::{LevelResponse, MembershipChange, WireMessage};
 use bytes::Bytes;
 use futures::future::join_all;
 use passquorum_domain::ports::{LevelSupport, MembershipError, NodeSupport, ProposeError, UpgradeStatus};
-use passquorum_domain::projections::findings::upgrade_finding;
+use passquorum_domain::projections::findings::{floor_finding, upgrade_finding};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -24,18 +25,15 @@ use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
 /// A node that has not answered within this time counts as silent.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// From this level on, every node's certificate has its [shared name](PeerIdentity::shared_name).
 const SHARED_NAME_LEVEL: FeatureLevel = FeatureLevel::SEVENTH;
-/// The time limit for nodes to renew their certificates. They do so by themselves once the leader signs the new
-/// names.
-const RENEWAL_TIMEOUT: Duration = Duration::from_secs(30);
-/// The pause between two checks of the certificates.
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The pause between two attempts to reach the floor.
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 const NOTICE_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(crate) fn local_support() -> LevelResponse {
@@ -58,15 +56,40 @@ impl Member {
         Ok(self.query_all_levels(&state).await)
     }
 
-    /// Keeps the notice of an unfinished upgrade current, until it is dropped. Learners get it with the voters' findings.
-    pub(crate) async fn report_unfinished_upgrade(&self) {
+    /// Has the realm raised to the floor, and reports what an upgrade waits for, until it is dropped.
+    pub(crate) async fn follow_upgrade(&self) {
         loop {
+            self.reach_floor().await;
             let mut finding = None;
+            // Learners get it with the voters' findings.
             if self.state().level() < FeatureLevel::CURRENT && self.role() == NodeRole::Voter {
                 finding = upgrade_finding(&self.query_all_levels(&self.state()).await);
             }
             self.board.set("upgrade", finding.into_iter().collect());
             sleep(NOTICE_INTERVAL).await;
+        }
+    }
+
+    /// Every voter asks the leader, since a leader of the previous release raises nothing by itself.
+    async fn reach_floor(&self) {
+        let mut obstacle = None;
+        // A new node replays the lower levels before its own admission.
+        while let state = self.state()
+            && state.is_below_floor()
+            && state.instance(self.node).is_some()
+        {
+            let finding = floor_finding(state.level(), obstacle.as_deref());
+            if self.role() == NodeRole::Voter {
+                self.board.set("upgrade", vec![finding]);
+                obstacle = match self.raise_to(FeatureLevel::FLOOR, Actor::Realm).await {
+                    Ok(_) => return,
+                    Err(MembershipError::NotReady(nodes)) => Some(nodes),
+                    Err(_) => None,
+                };
+            } else {
+                self.board.set("upgrade", vec![finding.on(self.node)]);
+            }
+            sleep(RETRY_DELAY).await;
         }
     }
 
@@ -102,30 +125,20 @@ impl Member {
         }
     }
 
-    /// Asks the leader to raise the feature level step by step, as far as every node supports it. Returns the new
-    /// level.
-    pub(crate) async fn finalise_upgrade(&self, actor: Actor) -> Result<FeatureLevel, MembershipError> {
-        // Checked on this node first, since a leader of the earlier release would not understand the request.
+    /// Asks the leader to raise the feature level step by step, up to `target`. Returns the new level.
+    pub(crate) async fn raise_to(
+        &self,
+        target: FeatureLevel,
+        actor: Actor,
+    ) -> Result<FeatureLevel, MembershipError> {
+        // Checked on this node first, since the leader may run the previous release.
         let mut status = self.upgrade_status().await?;
-        while let Some(to) = status.next_level() {
+        while let Some(to) = status.next_level().filter(|next| *next <= target) {
             check_ready(&status)?;
-            self.wait_for_shared_names(to).await?;
             self.change_membership(MembershipChange::RaiseLevel { to, actor: actor.clone() }).await?;
             status.level = self.read_linearizable().await.map_err(ProposeError::from)?.level();
         }
         Ok(status.level)
-    }
-
-    /// Gives the nodes time to renew their certificates after the last one was started with this program.
-    async fn wait_for_shared_names(&self, to: FeatureLevel) -> Result<(), MembershipError> {
-        let deadline = Instant::now() + RENEWAL_TIMEOUT;
-        loop {
-            let state = self.read_linearizable().await.map_err(ProposeError::from)?;
-            match self.check_shared_names(&state, to).await {
-                Err(_) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
-                result => return result,
-            }
-        }
     }
 
     /// Refuses a level that requires shared names while a node presents a certificate without one.
@@ -143,7 +156,7 @@ impl Member {
             .map(|(node, _)| {
                 format!(
                     "the certificate of node {} ({}) lacks the name {}, by which load balancers identify it; the node renews \
-                     it within a minute, so try again then",
+                     it within a minute",
                     node.id,
                     node.name,
                     PeerIdentity::shared_name(node.role)

@@ -1,7 +1,6 @@
 //! Asks the other members which storage engine they use, for the status.
 //!
-//! A member names its engine in the answer to a ping. Programs of earlier releases send an empty answer and ignore ours, whereas a new
-//! kind of request would end their connection.
+//! A member names its engine in the answer to a ping.
 
 use crate::member::Member;
 use crate::transport::request::PeerRequestKind;

@@ -8,7 +8,6 @@ use crate::wire::EmptyMessage;
 use crate::wire::member_list::{MemberList, MembersResponse};
 use futures::future::join_all;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::sync::Weak;
 use std::time::Duration;
@@ -88,9 +87,6 @@ impl Member {
 
     /// The answers of the other nodes with this role.
     async fn request_members(&self, role: NodeRole) -> Vec<(NodeId, MembersResponse)> {
-        if self.state().level() < FeatureLevel::NINTH {
-            return Vec::new();
-        }
         let calls = self.other_nodes(role).into_iter().map(|(node, address)| async move {
             let peer = self.peer(node, address);
             let response = peer

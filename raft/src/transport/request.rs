@@ -46,15 +46,15 @@ pub(crate) enum PeerRequestKind {
     Level,
     /// Asks a voter for a part of its history.
     History,
-    /// Asks for the lists of members. Programs below feature level 9 do not know it.
+    /// Asks for the lists of members.
     Members,
-    /// Exchanges findings. Programs below feature level 9 do not know it.
+    /// Exchanges findings.
     Health,
-    /// Sends a user's step to a node that reaches the directory. Programs below feature level 9 do not know it.
+    /// Sends a user's step to a node that reaches the directory.
     ForwardStep,
-    /// Asks whether the receiver reaches some nodes. Programs below feature level 10 do not know it.
+    /// Asks whether the receiver reaches some nodes.
     Reach,
-    /// Asks a site learner how far it has come. Programs below feature level 11 do not know it.
+    /// Asks a site learner how far it has come.
     Position,
 }
 

@@ -77,7 +77,7 @@ pub(crate) struct VoteResponse {
     pub(crate) last_log_id: Option<LogId>,
 }
 
-/// The leader asks the receiver to succeed it. From feature level 10.
+/// The leader asks the receiver to succeed it.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct TransferRequest {
     #[serde(with = "RaftFormat")]
@@ -86,7 +86,7 @@ pub(crate) struct TransferRequest {
     pub(crate) last_log_id: Option<LogId>,
 }
 
-/// A successor asks for a vote, which need not wait for the end of this leader's lease. From feature level 10.
+/// A successor asks for a vote, which need not wait for the end of this leader's lease.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct TransferVoteRequest {
     pub(crate) request: VoteRequest,

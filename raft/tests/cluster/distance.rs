@@ -3,9 +3,7 @@
 use crate::rig::{Disk, Rig, commit, eventually, label, put};
 use crate::wires::Wires;
 use futures::future::join;
-use passquorum_domain::ports::{
-    Consensus, Consistency, MembershipAdmin, RemovalMode, RoleChange, UpgradeAdmin,
-};
+use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, RemovalMode, RoleChange};
 use passquorum_domain::projections::findings::MemberHealth;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
@@ -163,7 +161,6 @@ async fn a_leader_keeps_its_quorum_while_appends_are_slow() {
 async fn a_node_whose_vote_is_not_committed_can_be_elected() {
     let mut rig = near_voters().await;
     let leader = rig.node(1);
-    leader.finalise_upgrade(Actor::Realm).await.unwrap();
     let promoted = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     for name in ["first", "second"] {
         commit(&leader, put(name, "1")).await.unwrap();
@@ -210,16 +207,13 @@ async fn a_far_learner_gets_several_appends_in_each_round_trip() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_transfer_waits_for_the_lease_only_while_older_peers_are_possible() {
+async fn a_transfer_does_not_wait_for_the_lease() {
     let rig = near_voters().await;
-    for waits in [true, false] {
-        let (leader, successor) = (rig.node(rig.leader().await.0), rig.follower().await);
-        commit(&leader, put("before", "1")).await.unwrap();
-        let started_at = Instant::now();
-        assert_eq!(leader.transfer_leader(Some(successor), Actor::Realm).await, Ok(successor));
-        assert_eq!(started_at.elapsed() > RaftTuning::default().heartbeat, waits);
-        leader.finalise_upgrade(Actor::Realm).await.unwrap();
-    }
+    let (leader, successor) = (rig.node(rig.leader().await.0), rig.follower().await);
+    commit(&leader, put("before", "1")).await.unwrap();
+    let started_at = Instant::now();
+    assert_eq!(leader.transfer_leader(Some(successor), Actor::Realm).await, Ok(successor));
+    assert!(started_at.elapsed() <= RaftTuning::default().heartbeat);
     rig.stop().await;
 }
 

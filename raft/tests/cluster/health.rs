@@ -23,6 +23,7 @@ async fn exchange_until<T>(rig: &Rig, lookup: impl FnMut() -> Option<T>) -> T {
     let voter = rig.node(1);
     tokio::select! {
         () = voter.exchange_health() => panic!("the exchange has ended"),
+        () = voter.follow_upgrade() => panic!("the upgrade is no longer followed"),
         result = eventually("the report arrives", lookup) => result,
     }
 }
@@ -67,9 +68,6 @@ async fn a_dmz_node_can_only_warn_about_itself() {
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let finding = || Finding::new(FindingCode::DiskFailed, "what", "remedy");
     rig.node(dmz.0).board().set("test", vec![finding(), finding().on(NodeId(2)), finding().on(dmz)]);
-    for code in [FindingCode::SetupUnfinished, FindingCode::TestCopy] {
-        rig.node(dmz.0).board().set(code.as_str(), vec![Finding::new(code, "what", "remedy").on(dmz)]);
-    }
     rig.node(dmz.0).board().record_bind(REFUSED_BIND);
     let board = rig.node(1).board();
     let report = exchange_until(&rig, || board.peers().remove(&dmz)).await;

@@ -216,6 +216,7 @@ impl Rig {
             config: RealmConfig::empty(),
         }));
         assert_eq!(commit(&cluster, command(create)).await, Ok(CommandEffect::Admitted(id)));
+        cluster.raise_to_floor().await.unwrap();
         rig
     }
 
@@ -394,7 +395,7 @@ impl Rig {
     }
 }
 
-fn token(role: NodeRole) -> JoinToken {
+pub(crate) fn token(role: NodeRole) -> JoinToken {
     JoinToken {
         id: JoinTokenId(Uuid::new_v4()),
         secret: KeyedHash([7; 32]),
@@ -413,7 +414,7 @@ pub(crate) fn new_node(id: NodeId, address: &str) -> NewNode {
     }
 }
 
-fn wrap() -> KeyWrap {
+pub(crate) fn wrap() -> KeyWrap {
     KeyWrap { generation: 1, wrapped: Blob::from(&b"wrapped"[..]) }
 }
 

@@ -4,7 +4,7 @@ use crate::rig::{Disk, Node, Rig, command, commit, eventually, identity, label, 
 use crate::stranger::{FORBIDDEN, REFUSED, RawPeer, WELCOME};
 use crate::unsynced::memory;
 use passquorum_domain::ports::{
-    Consensus, MembershipAdmin, MembershipError, ProposeError, RemovalMode, RoleChange, UpgradeAdmin,
+    Consensus, MembershipAdmin, MembershipError, ProposeError, RemovalMode, RoleChange,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -24,7 +24,6 @@ const SWITCH: RoleChange = RoleChange::SwitchTo(STANDBY);
 
 pub(crate) async fn two_servers() -> Rig {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
-    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
     join(&mut rig, NodeRole::SiteLearner).await;
     rig
 }
@@ -188,7 +187,6 @@ async fn a_disk_from_before_a_switch_starts_no_second_realm() {
 async fn a_demoted_node_is_refused_on_its_open_connection() {
     const EXPEL: u8 = 14;
     let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
-    rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let id = rig.admit(NodeRole::Voter, &silent.local_addr().unwrap().to_string()).await;
     let certificate = rig.ca.issue(&identity(id, NodeRole::Voter));
@@ -197,14 +195,5 @@ async fn a_demoted_node_is_refused_on_its_open_connection() {
     order(&rig, MAIN, RoleChange::Set(id, NodeRole::SiteLearner)).await.unwrap();
     peer.send(0, EXPEL, &[]).await;
     assert_eq!(peer.receive().await, Some((REFUSED, vec![FORBIDDEN])));
-    rig.stop().await;
-}
-
-#[tokio::test(start_paused = true)]
-async fn roles_are_fixed_below_the_ninth_level() {
-    let mut rig = Rig::first(tuning(), Disk::memory()).await;
-    join(&mut rig, NodeRole::SiteLearner).await;
-    let refused = order(&rig, MAIN, SWITCH).await;
-    assert!(matches!(refused, Err(MembershipError::Propose(ProposeError::LevelTooLow { .. }))));
     rig.stop().await;
 }

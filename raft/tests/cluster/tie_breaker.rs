@@ -1,8 +1,6 @@
 //! A tie-breaker as the successor of a leader.
 
 use crate::rig::{Rig, command, commit, record};
-use passquorum_domain::ports::UpgradeAdmin as _;
-use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::placement::PlacementChange;
 
@@ -10,7 +8,6 @@ use passquorum_domain::state::placement::PlacementChange;
 async fn tie_breakers_lead_if_nobody_else_can() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;
-    rig.node(leader.0).finalise_upgrade(Actor::Realm).await.unwrap();
     for &node in rig.nodes.keys().filter(|node| **node != leader) {
         let mark = Action::PlaceNode(node, PlacementChange::TieBreaker(true));
         commit(&rig.node(leader.0), command(mark)).await.unwrap();

@@ -56,11 +56,6 @@ pub trait Workload: Send + Sync {
         Ok(())
     }
 
-    /// Whether the realm must start at the newest feature level, as after `init`, instead of the first.
-    fn needs_newest_level(&self) -> bool {
-        false
-    }
-
     /// Whether it brings users, who keep the cluster busy.
     fn has_users(&self) -> bool {
         false

@@ -1,4 +1,4 @@
-//! Invariant: what the realm has confirmed with a command of feature level 8 holds at every node from then on. Each trial is a sequence
+//! Invariant: what the realm has confirmed with the command of a safeguard holds at every node from then on. Each trial is a sequence
 //! of commands about a user of its own, so the right answers are known in advance.
 
 use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};

@@ -130,7 +130,7 @@ pub(super) async fn restart_recovered(
     Ok(())
 }
 
-/// The calls of `passquorum recover`, on disks in memory.
+/// The calls of `passquorum realm recover`, on disks in memory.
 async fn recover(node: &SimulatedNode) -> Result<(), Box<dyn Error>> {
     let old_store = MemberStore::open_in_memory(&node.disk())?;
     let RecoveredState { state, log_end, .. } = recover_store(old_store).await?;

@@ -18,9 +18,10 @@ fn each_fault_comes_alone_in_some_seed_and_the_workloads_in_every_combination() 
         assert!(plans.iter().any(|plan| plan.faults.iter().all(|on| *on == kind)), "{kind:?}");
     }
     assert!(plans.iter().all(|plan| !plan.faults.is_empty()));
-    let workloads =
-        |plan: &Scenario| [plan.clients_beside_users, plan.clerks > 0, plan.mirror, plan.safeguards];
-    assert_eq!(plans.iter().map(workloads).collect::<BTreeSet<_>>().len(), 16);
+    let workloads = |plan: &Scenario| {
+        (plan.level, [plan.clients_beside_users, plan.clerks > 0, plan.mirror, plan.safeguards])
+    };
+    assert_eq!(plans.iter().map(workloads).collect::<BTreeSet<_>>().len(), 32);
 }
 
 #[test]

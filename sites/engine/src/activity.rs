@@ -27,13 +27,11 @@ mod register_methods;
 mod reset_password;
 mod restart;
 pub mod script;
-mod step_view;
 mod subscribe;
 mod unlock_account;
 
-pub use captcha::CaptchaCheck;
+pub use captcha::{CaptchaCheck, CaptchaView};
 pub use kinds::{from_key, kinds};
-pub use step_view::{StepView, build_form};
 
 use crate::configuration::settings::Setting;
 use crate::error::AppError;

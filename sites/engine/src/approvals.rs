@@ -4,7 +4,7 @@ use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::text::{TASK_NOT_OFFERED, task_label};
 use crate::locale::{Message, MessageKey, Texts};
-use crate::methods::{calls, suspension};
+use crate::methods::calls;
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
 use passquorum_domain::authentication::grant::{Basis, GrantKind, Sponsor};
@@ -38,7 +38,7 @@ pub(crate) struct ApprovalDetails {
     pub(crate) operator: String,
     pub(crate) manager: Option<String>,
     pub(crate) reason: String,
-    /// The names of some members of staff who can decide. Older nodes ignore them.
+    /// The names of some members of staff who can decide.
     #[serde(default)]
     pub(crate) staff: Vec<String>,
 }
@@ -123,7 +123,7 @@ impl PendingApproval {
             until: approval.until,
             objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
             can_clear_objection: approval.unused_tasks().any(|task| task == HelpdeskTask::UnlockProfile)
-                && suspension::is_clearable(state, subject, now),
+                && state.has_open_objection(subject, now),
             call_declined_at: calls::find_recent_decline(state, subject, now),
             denied_at: denial.map(|record| record.at).filter(|at| now.since(*at) < DENIAL_WARNING_LIFETIME),
             policy: approval.request.policy,
@@ -171,8 +171,7 @@ impl PendingApproval {
             ApprovalDecision::Approve => {
                 let mut basis = self.basis.clone();
                 basis.sponsors.push(approver);
-                GrantStep::Approval(ApprovalChange::Grant(self.id))
-                    .into_action(basis, ports.consensus.local_state().level())
+                GrantStep::Approval(ApprovalChange::Grant(self.id)).into_action(basis)
             }
             ApprovalDecision::Deny => Action::Approval(ApprovalChange::Deny(self.id)),
         };
@@ -205,7 +204,7 @@ pub(crate) fn not_open() -> AppError {
     AppError::new(ErrorCode::NotFound).with_message(MessageKey("approval-not-open"))
 }
 
-/// Fails unless some policy lets managers approve. So no such run starts below feature level 9.
+/// Fails unless some policy lets managers approve.
 pub fn ensure_managers_approve(config: &RealmConfig) -> Result<(), AppError> {
     if config.policies.iter().any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Manager)) {
         return Ok(());

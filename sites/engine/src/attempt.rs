@@ -204,7 +204,7 @@ impl CountedAttempt {
         failure: Option<FailureDetail>,
     ) -> Result<(), AppError> {
         let is_correct = failure.is_none();
-        let detail = failure.and_then(|failure| failure.seal(ports)).transpose()?;
+        let detail = failure.map(|failure| failure.seal(ports)).transpose()?;
         let target = AttemptTarget::User(self.subject);
         let default_actor = || if is_correct { Actor::User(self.subject) } else { Actor::Anonymous };
         let actor = self.operator.clone().unwrap_or_else(default_actor);

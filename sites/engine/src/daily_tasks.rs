@@ -28,7 +28,6 @@ use crate::offline::management;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use crate::users::id_owners;
-use crate::users::identity::needs_owner_records;
 use crate::users::listing::Job;
 use futures::future::{join_all, join5};
 use futures::{StreamExt as _, stream};
@@ -42,7 +41,6 @@ use passquorum_domain::state::daily_task::{
 use passquorum_domain::state::invitation::Invitation;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use reminders::{CandidateList, ReminderOutcome, UserWork};
 use std::collections::BTreeMap;
@@ -73,7 +71,6 @@ pub struct DailyTasks {
     pub reads: Arc<dyn LeaderReads>,
     /// How long a task writes to users before it reads everything again and lets other tasks run.
     pub time_slice: Duration,
-    email_backlog: Mutex<bulk_task::EmailBacklog>,
     /// The list of each unfinished run of invitations, with its number. A census costs too much to repeat for each time slice.
     invitation_lists: Mutex<BTreeMap<ConnectionId, (u64, Arc<CandidateList>)>>,
 }
@@ -85,7 +82,6 @@ impl DailyTasks {
             leadership,
             reads,
             time_slice: Duration::from_secs(60),
-            email_backlog: Mutex::default(),
             invitation_lists: Mutex::default(),
         }
     }
@@ -130,22 +126,22 @@ impl DailyTasks {
     /// Takes one step of a bulk task, and returns whether there was one.
     pub async fn advance_bulk_tasks(&self) -> bool {
         let now = self.ports.now();
-        let mut backlog = self.email_backlog.lock().await;
-        let has_work = self.ports.consensus.local_state().bulk_tasks().any(|(id, task)| {
-            task.status(now) == BulkStatus::Running
-                || !task.unnotified.is_empty()
-                || backlog.contains_key(&id)
-        });
+        let has_work = self
+            .ports
+            .consensus
+            .local_state()
+            .bulk_tasks()
+            .any(|(_, task)| task.status(now) == BulkStatus::Running || !task.unnotified.is_empty());
         if !self.is_leader() || !has_work {
             return false;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return false };
-        bulk_task::advance(&self.ports, &read.state, &mut backlog).await
+        bulk_task::advance(&self.ports, &read.state).await
     }
 
     /// Records which directory owns each id, if that is due. Returns false if it fails.
     pub async fn record_id_owners(&self) -> bool {
-        if !self.is_leader() || !needs_owner_records(&self.ports.consensus.local_state()) {
+        if !self.is_leader() || !self.ports.consensus.local_state().lacks_id_owners() {
             return true;
         }
         let Err(error) = id_owners::record_owners(&self.ports).await else { return true };
@@ -307,7 +303,7 @@ impl LeaderRun<'_> {
         let ports = &self.tasks.ports;
         let list = self.list_candidates(connection, run).await?;
         let too_new = list.too_new;
-        if too_new > 0 && run.too_new.is_none() && ports.has_level(FeatureLevel::NINTH) {
+        if too_new > 0 && run.too_new.is_none() {
             self.commit(TaskStep::Skip { run: self.run, too_new }).await?;
         }
         let done = list.candidates.partition_point(|work| Some(work.subject()) <= run.cursor);

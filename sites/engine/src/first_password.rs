@@ -94,7 +94,7 @@ impl<'s> NewAccount<'s> {
         {
             return Ok(Err(MessageKey("link-needs-active-directory")));
         }
-        if !policy.safeguards.allows_password(matched.record.status, state.level()) {
+        if !policy.safeguards.allows_password(matched.record.status) {
             return Ok(Err(MessageKey("smart-card-only")));
         }
         let usage = directory.account_use(user).await?;

@@ -16,7 +16,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, ErasedNotes};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::personal_data::Place;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use person::{Person, find_subject, suggest_subject};
@@ -30,8 +29,6 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(30);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(55);
 const UNKNOWN_SUBJECT: &str =
     "Nothing is held about this subject, so nothing was erased. Check its 64 digits.";
-const ERASABLE_BEFORE_TENTH: [Place; 5] =
-    [Place::Methods, Place::Codes, Place::Browsers, Place::Profile, Place::History];
 
 /// What one place holds about a person.
 #[derive(Serialize, Deserialize)]
@@ -115,7 +112,7 @@ pub async fn erase(
     let name = name.trim();
     let shared_name_code = match scope {
         ErasureScope::Everything => ErrorCode::BadInput,
-        // Scripts may rely on the released code of `user erase-history`.
+        // Scripts may rely on this code of `user erase-history`.
         ErasureScope::History => ErrorCode::NotFound,
     };
     let subject = match find_subject(ports, name, shared_name_code).await {
@@ -159,7 +156,7 @@ async fn erase_places(
         // Erasing notes needs no directory. The report warns if the account was not checked.
         ErasureScope::History => drop(timeout(LOOKUP_TIMEOUT, person.find_account(ports, name)).await),
     }
-    let (PersonNotes { mut mentions, uncertain_count, .. }, is_searched) =
+    let (PersonNotes { mentions, uncertain_count, .. }, is_searched) =
         match PersonNotes::read(ports, &person).await {
             Ok(notes) => (notes, true),
             Err(_) if scope == ErasureScope::History => (PersonNotes::default(), false),
@@ -170,7 +167,6 @@ async fn erase_places(
     if is_unknown && scope == ErasureScope::Everything {
         return Err(AppError::new(ErrorCode::NotFound).with_message(UNKNOWN_SUBJECT.to_owned()));
     }
-    let is_upgraded = ports.has_level(FeatureLevel::TENTH);
     if scope == ErasureScope::Everything || person.removal.is_deleted {
         if let Some(account) = &person.account
             && !describe_profile(ports, &person).await?.is_empty()
@@ -179,17 +175,13 @@ async fn erase_places(
         }
         removal::remove_stored(ports, &actor, person.removal.clone(), "erasure").await?;
     }
-    if is_upgraded {
-        let keys: Vec<_> = mentions.keys().copied().collect();
-        for records in keys.chunks(ErasedNotes::MAX_RECORDS) {
-            let event = AuditEvent::NotesErased(ErasedNotes(records.to_vec()));
-            ports.commit(actor.clone(), Action::Record { event, subject: None }).await?;
-        }
-        mentions.clear();
+    let keys: Vec<_> = mentions.keys().copied().collect();
+    for records in keys.chunks(ErasedNotes::MAX_RECORDS) {
+        let event = AuditEvent::NotesErased(ErasedNotes(records.to_vec()));
+        ports.commit(actor.clone(), Action::Record { event, subject: None }).await?;
     }
     ports.commit(actor, Action::Record { event: AuditEvent::PersonErased, subject: Some(subject) }).await?;
-    let notes = PersonNotes { mentions, ..PersonNotes::default() };
-    let mut report = build_report(ports, &person, &notes).await?;
+    let mut report = build_report(ports, &person, &PersonNotes::default()).await?;
     report.places.iter_mut().for_each(|place| place.items.clear());
     if is_unknown {
         report.warnings = vec![UNKNOWN_SUBJECT.to_owned()];
@@ -204,13 +196,7 @@ async fn erase_places(
             "The history cannot be read, so other records that name the person keep their notes.".to_owned(),
         );
     }
-    if !is_upgraded {
-        report.warnings.push(format!(
-            "Some places need feature level 10. Run passquorum upgrade finalise, and then erase the subject {}. \
-             Until then, nodes of the earlier release still show the notes under Audit. A deleted account's name can stay in other records until they expire.",
-            report.subject
-        ));
-    }
+
     Ok(report)
 }
 
@@ -254,8 +240,7 @@ async fn build_report(
                 retention: place.retention().to_owned(),
                 count,
                 items,
-                is_erasable: person.removal.places(state.level()).any(|reached| reached == place)
-                    && (ports.has_level(FeatureLevel::TENTH) || ERASABLE_BEFORE_TENTH.contains(&place)),
+                is_erasable: person.removal.reaches(place),
             });
         }
     }

@@ -23,7 +23,6 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::types::address::IpNetwork;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
@@ -150,12 +149,6 @@ impl Ports {
     #[must_use]
     pub fn now(&self) -> Timestamp {
         self.clock.now()
-    }
-
-    /// Whether the realm has reached this feature level, as far as this node knows.
-    #[must_use]
-    pub fn has_level(&self, level: FeatureLevel) -> bool {
-        self.consensus.local_state().level() >= level
     }
 
     /// Commits one action under a fresh request id.

@@ -70,7 +70,6 @@ use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
@@ -302,14 +301,7 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
         ));
     }
     let workflow = policy.workflows.iter().find(|stored| stored.id == workflow)?;
-    let activities = after_passcode::plan_after_passcode(
-        config,
-        policy,
-        workflow,
-        location,
-        state.level(),
-        app.ports.now(),
-    );
+    let activities = after_passcode::plan_after_passcode(config, policy, workflow, location, app.ports.now());
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
@@ -417,11 +409,6 @@ impl<'a> RunContext<'a> {
     /// Whether the visitor reads our pages, and not those of a program.
     pub(crate) fn is_in_browser(&self) -> bool {
         self.browser.is_some()
-    }
-
-    /// Whether a page may have the fields of several steps. Its form can reach any node, and older ones take one step at a time.
-    pub(crate) fn merges_pages(&self) -> bool {
-        self.is_in_browser() && self.app.ports.has_level(FeatureLevel::ELEVENTH)
     }
 
     /// The texts in the language of the page.

@@ -24,14 +24,15 @@ mod systems;
 pub mod tasks;
 pub mod wire;
 
-use crate::activity::StepView;
+use crate::activity::CaptchaView;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
-use crate::run::{RunConfig, RunOutcome, RunProgress};
+use crate::run::{RunConfig, RunProgress};
 use crate::visitor::session::SealedRun;
+use crate::visitor::variant_index::VariantIndex;
 use crate::visitor::{FormData, Visitor};
 use passquorum_async_methods::async_methods;
-use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, RestartOnError, WorkflowKind};
+use passquorum_domain::policy::workflow::{Activity, RestartOnError, WorkflowKind};
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
@@ -53,7 +54,7 @@ pub trait SelfService: Send + Sync {
     /// Searches for the visitor's own account by name.
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError>;
 
-    /// Confirms "This was not me". The form has the link from the notice. Returns whether an earlier passcode still works.
+    /// Confirms "This was not me". The form has the link from the notice. Returns whether the objection set no lock.
     async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError>;
 
     /// The present step of a run.
@@ -108,8 +109,8 @@ pub enum SelfServiceRequest {
     Former,
     /// Submit the present step.
     Submit { run: SealedRun, form: FormData },
-    /// The same from a DMZ node of release 0.4.0. The task is ignored.
-    SubmitOnly { task: WorkflowKind, run: SealedRun, form: FormData },
+    /// No longer used either.
+    FormerSubmit,
     /// Start a workflow that an administrator defined.
     BeginCustom {
         workflow: WorkflowId,
@@ -124,9 +125,9 @@ pub enum SelfServiceRequest {
         language: Language,
         run: SealedRun,
     },
-    /// End a run for every copy of its cookie. Known from feature level 7 on.
+    /// End a run for every copy of its cookie.
     End { run: SealedRun },
-    /// Confirm "This was not me". Known from feature level 9 on.
+    /// Confirm "This was not me".
     Object { form: FormData },
 }
 
@@ -172,7 +173,7 @@ pub enum SelfServiceResponse {
     Searched(SearchResponse),
     Ended,
     Objected {
-        /// DMZ nodes of release 0.3.0 require it. No passcode is spared any more.
+        /// Always false. It keeps the bytes of the binary format.
         has_spared_passcode: bool,
     },
     /// The objection set no lock.
@@ -187,7 +188,7 @@ pub struct SearchResponse(pub SearchOutcome);
 pub enum SearchOutcome {
     /// The visitor has to pass a check first.
     Check {
-        view: StepView,
+        view: CaptchaView,
         /// The errors in the last answer.
         problems: FieldErrors,
     },
@@ -210,7 +211,9 @@ pub struct FoundPerson {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct CurrentStep {
     pub run: RunSummary,
-    pub step: StepState,
+    variant: VariantIndex<2>,
+    /// The page as JSON with all texts, so that a node can show steps that it does not know.
+    pub page: String,
 }
 
 /// What a page shows of a run.
@@ -219,7 +222,7 @@ pub struct RunSummary {
     /// The workflow's name, in the page's language if an administrator translated it.
     pub name: String,
     pub kind: WorkflowKind,
-    /// Empty if the step is [`StepState::Localized`].
+    /// Empty in a [`CurrentStep`], since scripts and commands must not reach the DMZ.
     pub activities: Vec<Activity>,
     pub position: usize,
     /// The typed user name, or the display name if pages may show it.
@@ -241,7 +244,7 @@ impl RunSummary {
                         // Pages skip this activity, since it has no page.
                         Activity::RestartOnError(RestartOnError {})
                     } else {
-                        strip_details(activity)
+                        activity.clone()
                     }
                 })
                 .collect(),
@@ -250,33 +253,4 @@ impl RunSummary {
             marker: progress.step_marker(),
         }
     }
-}
-
-/// An activity without the details that only its own page needs.
-fn strip_details(activity: &Activity) -> Activity {
-    match activity {
-        Activity::AcceptAgreement(_) => Activity::AcceptAgreement(AcceptAgreement::new(String::new())),
-        // Scripts and commands must not reach the DMZ.
-        Activity::Custom(_) => Activity::Custom(Box::default()),
-        other => {
-            let mut other = other.clone();
-            if let Some(hooks) = other.hooks_mut() {
-                *hooks = None;
-            }
-            other
-        }
-    }
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub enum StepState {
-    Open {
-        view: StepView,
-        /// The CSRF token of the form.
-        csrf: String,
-    },
-    Ended(RunOutcome),
-    /// The page of either as JSON with all texts, so that a node can show steps that it does not know. Known from feature level 7 on.
-    #[serde(rename = "InWords")]
-    Localized(String),
 }

@@ -5,6 +5,7 @@ mod form;
 pub mod origin;
 pub mod session;
 pub mod step_form;
+pub(crate) mod variant_index;
 
 pub use form::FormData;
 

@@ -21,7 +21,6 @@ use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, verify_chain};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::EventGroup;
@@ -178,9 +177,7 @@ async fn render_page(
     let mut recent_names = OperatorNames::resolve(ports, &state, &recent, PersonalData::Shown).await;
     let mut stored_names = OperatorNames::resolve(ports, &state, &stored, ports.personal_data()).await;
     recent_names.mark_namesakes(&mut stored_names);
-    if let Some(first) = stored.last()
-        && ports.has_level(FeatureLevel::SEVENTH)
-    {
+    if let Some(first) = stored.last() {
         let note = format!("Audit log from record {}, as page, by {}", first.seq, context.staff.display_name);
         ports.record_audit(context.staff.actor(), AuditEvent::ReportRead, None, &note).await?;
     }

@@ -19,7 +19,6 @@ use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::bulk_task::{self, BulkDryRun, RemainingResets, SelectedUser};
 use passquorum_sites_engine::users;
@@ -40,7 +39,6 @@ const DIGEST_FIELD: &str = "seen";
 struct BreachPage {
     page: PageLayout,
     menu_path: &'static str,
-    /// Empty while the realm's feature level has no bulk tasks.
     sections: Vec<FormSection>,
     /// The markup id of each wrong field, with what is wrong.
     problems: Vec<(String, String)>,
@@ -59,7 +57,6 @@ struct BulkDryRunPage {
     needs_approval: bool,
     /// Whether the users differ from those of the dry run before.
     has_changed: bool,
-    level: FeatureLevel,
 }
 
 impl BulkDryRunPage {
@@ -87,9 +84,7 @@ async fn render_form(
 ) -> Result<Response, PageError> {
     let state = context.app.ports.current_state().await?;
     attach_problems(&mut sections, problems);
-    if state.level() < FeatureLevel::SEVENTH {
-        sections.clear();
-    }
+
     let with_input_id = |problem: &ConfigProblem| {
         let inputs = sections.iter().flat_map(|section| &section.inputs);
         match inputs.into_iter().find(|input| input.name == problem.field) {
@@ -191,6 +186,5 @@ pub(super) async fn submit_form(
         hidden_fields,
         needs_approval: config.general.factors.staff.bulk_approval || !context.rights.is_full(),
         has_changed: confirmed.is_some(),
-        level: context.app.ports.consensus.local_state().level(),
     })
 }

@@ -52,7 +52,7 @@ struct DashboardPage {
 }
 
 struct DashboardStats {
-    backups: Option<backups::BackupOverview>,
+    backups: backups::BackupOverview,
     users: Option<UserStats>,
     usage: Result<UsageStats, HistoryError>,
 }

@@ -23,7 +23,6 @@ use passquorum_domain::config::factors::{FactorSettings, ProviderTemplate};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::configuration::service_secrets::{self, PlaintextSecret, SecretEdit};
 use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::error::AppError;
@@ -44,7 +43,6 @@ trait FactorSettingsForm: Send + Sync {
 /// A form while it is read.
 struct FactorFormReader {
     fields: FormReader,
-    level: FeatureLevel,
     /// The secrets that were typed or removed, by their paths below the settings.
     secret_edits: BTreeMap<String, SecretEdit>,
     /// Paths below the settings, each with the prefix of its inputs. The first one that fits applies.
@@ -206,10 +204,8 @@ pub(super) async fn save_form(
     let config = context.base_config(&form_data).await?;
     let stored = &config.general.factors;
     let form = find_form(stored, &form_id, None)?;
-    let level = context.app.ports.consensus.local_state().level();
     let mut reader = FactorFormReader {
         fields: confirm::restore_secrets(&context.app.ports, context.request.browser, form_data),
-        level,
         secret_edits: BTreeMap::new(),
         input_prefixes: Vec::new(),
     };

@@ -26,7 +26,6 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::save_warnings::covers_all_users;
@@ -39,8 +38,6 @@ pub(super) const PAGE_PATH: &str = "/admin/policies";
 
 /// The box that puts a new policy before the others.
 const INSERT_FIRST_FIELD: &str = "first";
-/// A field that the form for a new policy lacks. The form of feature level 6 has it.
-const FULL_FORM_FIELD: &str = "lockout.threshold";
 
 pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
     let path = format!("{PAGE_PATH}/{}", policy.id);
@@ -67,11 +64,9 @@ pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &A
 }
 
 /// The form for a new policy. It asks only for the name, the users, a preset and the place in the order.
-fn creation_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
+fn creation_form(policy: &ManagementPolicy, config: &RealmConfig) -> EditForm {
     let mut sections = scope_sections(policy, config);
-    if app.ports.has_level(FeatureLevel::EIGHTH) {
-        sections.push(FormSection::new("Preset", "", vec![preset::input(PolicyPreset::Standard)]));
-    }
+    sections.push(FormSection::new("Preset", "", vec![preset::input(PolicyPreset::Standard)]));
     let catch_all = config
         .policies
         .iter()
@@ -126,7 +121,7 @@ pub(super) fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c M
 pub(super) async fn show_new_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let id = PolicyId(random_uuid(&*context.app.ports.entropy));
-    creation_form(&stored_or_new(&context, &config, id), &config, &context.app).show(
+    creation_form(&stored_or_new(&context, &config, id), &config).show(
         &context,
         config.revision,
         PageNotice::None,
@@ -153,9 +148,9 @@ pub(super) async fn submit_form(
     let config = context.base_config(&form).await?;
     let current = stored_or_new(&context, &config, id);
     let mut fields = FormReader::new(form);
-    let is_creation_form = config.policy(id).is_none() && fields.raw(FULL_FORM_FIELD).is_empty();
+    let is_creation_form = config.policy(id).is_none();
     let editor = if is_creation_form {
-        creation_form(&current, &config, &context.app)
+        creation_form(&current, &config)
     } else {
         edit_form(&current, &config, &context.app)
     };

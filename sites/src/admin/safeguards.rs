@@ -42,7 +42,7 @@ struct SafeguardSwitch {
     policies: String,
 }
 
-/// `None` if the switch was not moved. A missing field alone turns nothing off: forms of earlier releases omit what is on.
+/// `None` if the switch was not moved.
 fn requested_state(fields: &FormReader, safeguard: Safeguard) -> Option<bool> {
     let is_on =
         fields.is_checked(safeguard.name) || (fields.is_checked("recommended") && safeguard.is_default());
@@ -57,11 +57,7 @@ fn build_plan(
     let ports = &context.app.ports;
     let state = ports.consensus.local_state();
     let keeps_administrator = administrator::has_second_factor(&state, config, context.staff.subject);
-    SafeguardPlan::new(
-        config,
-        PlanContext { level: state.level(), now: ports.now(), keeps_administrator },
-        is_chosen,
-    )
+    SafeguardPlan::new(config, PlanContext { now: ports.now(), keeps_administrator }, is_chosen)
 }
 
 fn render_page(

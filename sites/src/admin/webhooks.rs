@@ -21,7 +21,6 @@ use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, Re
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::webhook::WebhookStatus;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::WebhookId;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::webhook::{ParseReceiverUrlError, ReceiverUrl, RecordFormat, SigningKey, Webhook};
@@ -112,9 +111,7 @@ fn edit_form_with_status(state: &RealmState, config: &RealmConfig) -> EditForm {
         if let Some(note) = notes.remove(&webhook.id) {
             section.note = format!("Webhook {number}. {note}");
         }
-        if state.level() >= FeatureLevel::SEVENTH {
-            editor.buttons.push((format!("{PAGE_PATH}?test={}", webhook.id), label, false));
-        }
+        editor.buttons.push((format!("{PAGE_PATH}?test={}", webhook.id), label, false));
     }
     editor.buttons.push((format!("{PAGE_PATH}?secret=true"), "Generate a secret", false));
     editor

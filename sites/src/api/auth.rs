@@ -24,7 +24,6 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, TokenRecord};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ApiTokenId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -57,7 +56,7 @@ impl TokenUseCache {
     fn record_use(&self, ports: &ApiState, state: &Realm, token: ApiTokenId) {
         let now = ports.now();
         let is_recorded = state.api_token_record(token).is_some_and(|record| !record.is_stale(now));
-        if is_recorded || state.level() < FeatureLevel::SEVENTH || !self.mark_if_due(token, now) {
+        if is_recorded || !self.mark_if_due(token, now) {
             return;
         }
         let ports = Arc::clone(ports);

@@ -14,12 +14,10 @@ use http::header::{CACHE_CONTROL, ETAG};
 use http::{HeaderMap, HeaderValue};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::ProposeError;
-use passquorum_domain::state::RealmState as Realm;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditError, PasswordOrigin};
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
@@ -36,13 +34,12 @@ pub(super) async fn get_config(
 ) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    Ok(with_etag(config.revision, Json(redact_for(&caller, &state, config))))
+    Ok(with_etag(config.revision, Json(redact_for(&caller, config))))
 }
 
-/// Hides the paths of webhooks' URLs, which may contain tokens, from callers who may not change them. Before feature level 7 every
-/// caller sees them, since older nodes would take a hidden URL for a real one.
-pub(super) fn redact_for(caller: &ApiCaller, state: &Realm, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
-    if state.level() < FeatureLevel::SEVENTH || caller.scopes.contains(&ApiScope::Config) {
+/// Hides the paths of webhooks' URLs, which may contain tokens, from callers who may not change them.
+pub(super) fn redact_for(caller: &ApiCaller, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
+    if caller.scopes.contains(&ApiScope::Config) {
         return Arc::clone(config);
     }
     Arc::new(config.without_webhook_paths())

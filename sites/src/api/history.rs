@@ -50,7 +50,7 @@ pub(super) async fn get_revision(
         Some(config) if config.revision == revision => config,
         _ => &history::find_revision(&state, revision)?.config,
     };
-    Ok(with_etag(revision, Json(redact_for(&caller, &state, config))))
+    Ok(with_etag(revision, Json(redact_for(&caller, config))))
 }
 
 #[derive(Deserialize)]

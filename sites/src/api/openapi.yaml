@@ -568,7 +568,6 @@ paths:
       operationId: signOutOperator
       tags: [helpdesk]
       summary: Ends an operator's session on every node.
-      description: From feature level 7. Before, a session ends by its time alone; then forget it.
       security: [{token: [helpdesk]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OperatorSignOut'}}}}
@@ -930,7 +929,7 @@ paths:
       operationId: selfTestDirectory
       tags: [config]
       summary: Tests the connection's controllers on throw-away users, which it creates in an OU and deletes.
-      description: From feature level 8. A client that closes the connection stops the test, which still deletes its objects.
+      description: A client that closes the connection stops the test, which still deletes its objects.
       security: [{token: [config]}]
       x-body-limit: 65536
       parameters:
@@ -1079,7 +1078,7 @@ paths:
     put:
       operationId: setZone
       tags: [nodes]
-      summary: Sets the zone of a node. Needs feature level 9.
+      summary: Sets the zone of a node.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewZone'}}}}
@@ -1097,7 +1096,7 @@ paths:
     delete:
       operationId: removeZone
       tags: [nodes]
-      summary: Removes the zone of a node. Needs feature level 10.
+      summary: Removes the zone of a node.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
@@ -1116,7 +1115,7 @@ paths:
     put:
       operationId: setStandby
       tags: [nodes]
-      summary: Sets whether the only voter switches to this site learner before it stops. Needs feature level 10.
+      summary: Sets whether the only voter switches to this site learner before it stops.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewStandby'}}}}
@@ -1137,7 +1136,7 @@ paths:
     put:
       operationId: setTieBreaker
       tags: [nodes]
-      summary: Sets whether a voter hands leadership on. Needs feature level 9.
+      summary: Sets whether a voter hands leadership on.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewTieBreaker'}}}}
@@ -1234,7 +1233,7 @@ paths:
       operationId: revokeJoinToken
       tags: [nodes]
       summary: Revokes a join token that no node has used.
-      description: From feature level 7. A used one says where its node comes from, and stays.
+      description: A used one says where its node comes from, and stays.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
@@ -1330,8 +1329,8 @@ paths:
       security: []
       x-body-limit: 65536
       parameters:
-        - {name: passquorum-supported-level, in: header, description: The highest feature level of the node's program; 1 if left out., schema: {type: integer, minimum: 1}}
-        - {name: passquorum-storage-engine, in: header, description: The node's chosen engine. Below feature level 7 journal is refused before the token is used., schema: {enum: [journal, sled]}}
+        - {name: passquorum-supported-level, in: header, description: The highest feature level of the node's program. Without it the program counts as too old., schema: {type: integer, minimum: 1}}
+        - {name: passquorum-storage-engine, in: header, description: It has no effect. Every realm accepts both engines., schema: {enum: [journal, sled]}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/JoinRequest'}}}}
       responses:
         '200': {description: What the node needs., content: {application/json: {schema: {$ref: '#/components/schemas/JoinGrant'}}}}
@@ -1720,7 +1719,6 @@ paths:
       operationId: retryMail
       tags: [mail]
       summary: Has a mail tried at once that was set aside, or whose next attempt is far off.
-      description: From feature level 7.
       security: [{token: [config]}]
       x-body-limit: 65536
       responses:
@@ -2351,8 +2349,8 @@ paths:
       tags: [reports]
       summary: Invites or reminds the users of a report now.
       description: >-
-        For the reports must-register and expiring-passwords, with their filters and without `file`. It needs a mail server and
-        feature level 9. While an earlier run has not ended, the answer is 503. Each accepted request sends the emails again.
+        For the reports must-register and expiring-passwords, with their filters and without `file`. It needs a mail server.
+        While an earlier run has not ended, the answer is 503. Each accepted request sends the emails again.
       security: [{token: [config]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
@@ -2828,7 +2826,7 @@ components:
         lag: {$ref: '#/components/schemas/CountOrNone'}
         stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds, or its disk could store none.'}
         answers: {type: [boolean, 'null']}
-        engine: {type: [string, 'null'], x-extensible-enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
+        engine: {type: [string, 'null'], x-extensible-enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node.'}
         zone: {type: [string, 'null']}
         tie_breaker: {type: boolean}
         standby: {type: boolean, description: Present only on the standby.}
@@ -3234,7 +3232,7 @@ components:
         mail: {$ref: '#/components/schemas/PolicyMail'}
         connected_systems: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Connected systems', description: 'After a reset or change through passquorum, these systems get the same password. They do not get a temporary password from the helpdesk.'}
     MethodList:
-      description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
+      description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for.
       type: object
       additionalProperties: false
       required: [offered]
@@ -4175,7 +4173,7 @@ components:
         token_client: {type: string, title: 'OAuth client ID'}
         token_scope: {type: string, title: 'OAuth scope'}
     Factors:
-      description: 'The services behind factors, and how staff sign in. They need feature level 7.'
+      description: 'The services behind factors, and how staff sign in.'
       type: object
       additionalProperties: false
       properties:
@@ -4299,12 +4297,12 @@ components:
         passcode_needs_password: {type: boolean, title: 'Administrators and operators cannot use a temporary access code without their password', description: 'Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
         first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.'}
-    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
-    RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
+    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. A caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
     EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {type: string, x-extensible-enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
     Colour: {type: [string, 'null'], pattern: '^#[0-9a-fA-F]{6}$', examples: ['#0f5c63']}
-    DailyTime: {type: string, default: '03:00', examples: ['03:00', '03:00+01:00', '03:00 Europe/Berlin'], description: 'A time of the day in UTC, at a fixed offset from it, or from feature level 8 in a named time zone.'}
+    DailyTime: {type: string, default: '03:00', examples: ['03:00', '03:00+01:00', '03:00 Europe/Berlin'], description: 'A time of the day in UTC, at a fixed offset from it, or in a named time zone.'}
     Schedule: {type: string, examples: ['mon-fri 07:00', 'sun', '22:30+01:00', never], description: 'Days of the week, a time as in `DailyTime`, or both; what is left out is every day, and the time of `daily_tasks`. The days are those of the clock that the time names. With `never` a task runs only when it is asked for.'}
     MailAddress: {type: string, examples: [alice@corp.example]}
     Mail:
@@ -4423,7 +4421,7 @@ components:
         format: {$ref: '#/components/schemas/RecordFormat'}
         details: {$ref: '#/components/schemas/RecordDetails'}
         authorities: {type: string}
-        credential: {type: [string, 'null'], description: 'Not encrypted: the value of the header `Authorization`, or with `token_url` the client''s secret. Leave out to keep the stored one; an empty one removes it. This and the following fields need feature level 8.'}
+        credential: {type: [string, 'null'], description: 'Not encrypted: the value of the header `Authorization`, or with `token_url` the client''s secret. Leave out to keep the stored one; an empty one removes it.'}
         token_url: {type: [string, 'null']}
         token_client: {type: string, maxLength: 255}
         token_scope: {type: string, maxLength: 500}
@@ -4555,8 +4553,8 @@ components:
         made_by: {$ref: '#/components/schemas/TextOrNone'}
         made_at: {$ref: '#/components/schemas/TimeOrNone'}
         expires_at: {$ref: '#/components/schemas/TimeOrNone'}
-        last_used_at: {type: [integer, 'null'], minimum: 0, description: 'To within ten minutes. Noted from feature level 7.'}
-        creator_left: {type: boolean, description: Whether the account of its creator is disabled or missing. Noted from feature level 10.}
+        last_used_at: {type: [integer, 'null'], minimum: 0, description: 'To within ten minutes.'}
+        creator_left: {type: boolean, description: Whether the account of its creator is disabled or missing.}
     ListedJoinToken:
       type: object
       additionalProperties: false
@@ -4846,7 +4844,7 @@ components:
         state: {const: waiting}
         next_attempt: {$ref: '#/components/schemas/TimeOrNone'}
         trouble:
-          description: Why the last attempt came to nothing. From feature level 7.
+          description: Why the last attempt came to nothing.
           oneOf:
             - {type: 'null'}
             - {type: string, x-extensible-enum: [unreachable, untrusted, silent, broken, account, unsendable]}
@@ -4923,8 +4921,8 @@ components:
         words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
         name: {type: [string, 'null'], description: One user or operator.}
         file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
-        only_held: {type: boolean, description: For remindUsers with must-register. Selects only users whose invitation is held. Needs feature level 10.}
-        restart_period: {type: boolean, description: For remindUsers with must-register. Restarts the registration period of these users. Needs feature level 10 and no mail server.}
+        only_held: {type: boolean, description: For remindUsers with must-register. Selects only users whose invitation is held.}
+        restart_period: {type: boolean, description: For remindUsers with must-register. Restarts the registration period of these users. Needs no mail server.}
     ReportTable:
       type: object
       additionalProperties: false
@@ -4962,7 +4960,7 @@ components:
       properties:
         can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
         can_reset_outside: {type: boolean, description: The same from outside. Equal to `can_reset` in a realm where nobody is outside.}
-        obstacle: {type: string, x-extensible-enum: [no-policy, not-offered, disabled, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
+        obstacle: {type: string, x-extensible-enum: [no-policy, not-offered, disabled, expired, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
         invitation: {type: string, description: The recorded invitation and the deadline of a user who lacks a method.}
         text: {type: string}
     Decided:
@@ -5348,7 +5346,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        clear_objection: {type: [boolean, 'null'], description: 'unlock-profile: also clears the open objection, so that suspended methods work again. Refused without one, and below feature level 10.'}
+        clear_objection: {type: [boolean, 'null'], description: 'unlock-profile: also clears the open objection, so that suspended methods work again. Refused without one.'}
         new: {type: [string, 'null'], description: 'reset-password: the new password. Leave out to have one generated, which is returned once.'}
         must_change: {type: [boolean, 'null'], description: 'reset-password: whether it has to be changed at the next logon, where the policy leaves that to the operator; left out, it has to.'}
         computer: {type: [string, 'null'], description: 'reset-password: the name that the computer of an offline reset shows.'}

@@ -60,7 +60,7 @@ impl SafeguardsResponse {
 pub(super) async fn list_safeguards(State(ports): State<ApiState>) -> Result<Response, ApiError> {
     let state = ports.current_state().await?;
     let config = state.config().ok_or_else(no_realm)?;
-    let context = PlanContext { level: state.level(), now: ports.now(), keeps_administrator: false };
+    let context = PlanContext { now: ports.now(), keeps_administrator: false };
     let plan = SafeguardPlan::new(config, context, Safeguard::is_default);
     Ok(with_etag(config.revision, Json(SafeguardsResponse::new(config.revision, plan.safeguards))))
 }
@@ -84,7 +84,7 @@ pub(super) async fn turn_on(
         Some(name) => administrator::needs_passcode(&ports, config, name).await?,
         None => false,
     };
-    let context = PlanContext { level: state.level(), now: ports.now(), keeps_administrator: name.is_some() };
+    let context = PlanContext { now: ports.now(), keeps_administrator: name.is_some() };
     let plan = SafeguardPlan::new(config, context, |safeguard| request.is_chosen(safeguard));
     let edit = ConfigEdit::new(request.base, plan.to_change(), PasswordOrigin::SealedHere);
     let validated = DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;

@@ -1,7 +1,7 @@
 //! The page with the number for a caller. It reloads without a script, and leads to the user's page when the caller is verified.
 
 use super::operator::OperatorRequest;
-use super::pages::{HOME_PATH, user_url};
+use super::pages::user_url;
 use crate::page_error::PageError;
 use crate::view::{self, PageLayout};
 use askama::Template;
@@ -32,7 +32,7 @@ pub(super) async fn show_number(
 ) -> Result<Response, PageError> {
     let user = user_path::resolve(&context, &path).await?;
     let user = user.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(USER_NOT_FOUND))?;
-    let back_url = user_url(&context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned());
+    let back_url = user_url(&user.record.user);
     let is_waiting = user.call_number().is_some();
     if !is_waiting && user.caller.allows_tasks() {
         return Ok(view::see_other(&back_url, None));

@@ -13,13 +13,13 @@ use passquorum_sites_engine::locale::MessageKey;
 #[template(path = "helpdesk/own_actions.html")]
 struct OwnActionsPage {
     page: PageLayout,
-    users: Vec<(Option<String>, HelpedUser)>,
+    users: Vec<(String, HelpedUser)>,
     is_incomplete: bool,
 }
 
 pub(super) async fn show_list(context: OperatorRequest) -> Result<Response, PageError> {
     let OwnActions { users, is_incomplete } = own_actions::load(&context).await?;
-    let users = users.into_iter().map(|user| (user_url(&context, &user.record.user), user)).collect();
+    let users = users.into_iter().map(|user| (user_url(&user.record.user), user)).collect();
     let page = context.page_layout(MessageKey("own-actions")).await?;
     render(&OwnActionsPage { page, users, is_incomplete })
 }

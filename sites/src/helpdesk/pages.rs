@@ -15,7 +15,6 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::random_uuid;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::helpdesk::caller::CallerStatus;
@@ -44,7 +43,7 @@ struct HelpdeskUserPage {
     report: TaskReport,
     problems: FieldErrors,
     user: PersonStatus,
-    url: Option<String>,
+    url: String,
     /// How to call the user back.
     contact: Vec<Message>,
     password_rules: Vec<RuleText>,
@@ -303,7 +302,7 @@ pub(super) async fn verify_caller(
         report.notice.take_if(|notice| *notice == Message::from(MessageKey("caller-verified")));
         return render_user_page(&context, user, report).await;
     };
-    let back_url = reload_url(&context, &user);
+    let back_url = user_url(&user.record.user);
     let problems = report.problems;
     let page = context.page_layout(MessageKey("verify-title")).await?.with_reload_url(back_url.clone());
     render_with_status(form_status(&problems), &MethodPage { page, problems, user, form, run, back_url })
@@ -368,15 +367,9 @@ pub(super) async fn run_workflow(
     }
 }
 
-/// The address of a user's page. Nodes of feature level 6 have no such page, so there is none until the upgrade is finished.
-pub(super) fn user_url(context: &OperatorRequest, user: &UserRef) -> Option<String> {
-    let is_supported = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
-    is_supported.then(|| format!("{HOME_PATH}user/{}", user_path::encode(user)))
-}
-
-/// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
-fn reload_url(context: &OperatorRequest, user: &PersonStatus) -> String {
-    user_url(context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned())
+/// The address of a user's page.
+pub(super) fn user_url(user: &UserRef) -> String {
+    format!("{HOME_PATH}user/{}", user_path::encode(user))
 }
 
 /// Draws the page of a user with the result of the request.
@@ -428,8 +421,8 @@ pub(super) async fn render_user_page_with(
     let workflows =
         user.offered_workflows().map(|workflow| WorkflowOffer::new(workflow, &context.texts)).collect();
     let form_id = random_uuid(&*context.app.ports.entropy).to_string();
-    let page = page.with_reload_url(reload_url(context, &user));
-    let url = user_url(context, &user.record.user);
+    let url = user_url(&user.record.user);
+    let page = page.with_reload_url(url.clone());
     let template = HelpdeskUserPage {
         page,
         report,
@@ -464,7 +457,7 @@ async fn render_workflow_form(
     let page = context.page_layout(offer.name.clone()).await?;
     let status = form_status(&problems);
     let template = WorkflowPage {
-        page: page.with_reload_url(reload_url(context, &user)),
+        page: page.with_reload_url(user_url(&user.record.user)),
         problems,
         user,
         offer,

@@ -89,7 +89,7 @@ pub(super) async fn submit_search(
         (StatusCode::OK, None)
     };
     let mut page = HelpdeskSearchPage::new(&context, input, empty_reason).await?;
-    page.search.set_results(results, |user| user_url(&context, user));
+    page.search.set_results(results, |user| Some(user_url(user)));
     render_with_status(status, &page)
 }
 

@@ -17,7 +17,6 @@ use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::{FieldErrors, RejectedForm};
 use passquorum_sites_engine::locale::{MessageKey, text};
@@ -80,14 +79,12 @@ pub(super) fn resolve_task(slug: &str) -> Result<RequestedTask, AppError> {
     RequestedTask::from_slug(slug).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
-/// Below feature level 10 a change has no page for the current password alone.
-pub(super) fn begins_with_password(workflow: &Workflow, level: FeatureLevel) -> bool {
+pub(super) fn begins_with_password(workflow: &Workflow) -> bool {
     let steps = plan_steps(&workflow.activities);
-    match steps.get(first_step_from(&steps, 0)) {
-        Some(Activity::AuthenticateWithPassword(_)) => true,
-        Some(Activity::ChangePassword(_)) => level >= FeatureLevel::TENTH,
-        _ => false,
-    }
+    matches!(
+        steps.get(first_step_from(&steps, 0)),
+        Some(Activity::AuthenticateWithPassword(_) | Activity::ChangePassword(_))
+    )
 }
 
 /// What the visitor has entered.
@@ -108,11 +105,10 @@ async fn build_page(
     let config = context.app.ports.local_config().ok_or(Rejection::NoRealm)?;
     let (policy, workflow) = find_offering_policy(&config, task)?;
     let fields = IdentifyFields::from_config(&config, input.domain);
-    let level = context.app.ports.consensus.local_state().level();
     // The page is the same for every name, so the policies have to agree.
     let serving = config.policies.iter().filter(|policy| policy.has_allowed_scope());
     let mut workflows = serving.filter_map(|policy| task.find_workflow(policy)).chain([workflow]);
-    let asks_for_password = workflows.all(|workflow| begins_with_password(workflow, level));
+    let asks_for_password = workflows.all(begins_with_password);
     let csrf = context.fetch_csrf_token(request).await?;
     let title = request.task_title(request.localize(&workflow.name, &workflow.names));
     Ok(IdentifyPage {
@@ -140,7 +136,7 @@ async fn build_page(
 
 async fn find_open_task(context: &SiteContext, request: &RequestContext) -> Option<&'static str> {
     let run = cookies::sealed_run(&request.cookies).filter(|_| !context.entry_point.is_logon_screen())?;
-    let page = context.fetch_step(request, run).await.ok()?.into_page(&request.locale.texts).ok()?;
+    let page = context.fetch_step(request, run).await.ok()?.into_page().ok()?;
     matches!(page.content, PageContent::Step { .. }).then(|| context.entry_point.step_path())
 }
 
@@ -203,7 +199,6 @@ pub(super) async fn submit_form(
         let values = vec![("name".to_owned(), name.clone()), (DOMAIN_FIELD.to_owned(), domain.to_owned())];
         let request = RequestContext { computer: computer.clone(), ..request };
         if let Some(redirect) = flash::redirect_with_problems(
-            &context.app,
             &request,
             &RejectedForm { problems: problems.clone(), entered: values },
         ) {
@@ -238,7 +233,7 @@ async fn start_run(
     }
     let step = context.fetch_step(request, run.clone()).await?;
     let marker = step.run.marker.clone();
-    match step.into_page(&request.locale.texts)?.content {
+    match step.into_page()?.content {
         PageContent::Step { form, .. } if form.kind == "AuthenticateWithPassword" => {
             context.submit_step(request, run, step_form.with_field("step", Some(marker))).await
         }

@@ -11,7 +11,6 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
 use http::{HeaderMap, StatusCode, header};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::visitor::session::SealedRun;
 use std::sync::Arc;
 use std::time::Duration;
@@ -53,10 +52,6 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
 
 impl SiteContext {
     async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
-        // Before feature level 7 the realm cannot remember it, and a voter of feature level 6 does not know this request.
-        if self.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
-            return;
-        }
         let port = Arc::clone(&self.port);
         let visitor = request_context.visitor();
         let task = tokio::spawn(async move {

@@ -8,9 +8,6 @@ use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
 use passquorum_domain::state::audit::Site;
-use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::notify::objection_link::{OBJECTION_PATH, find_code};
 use passquorum_sites_engine::visitor::FormData;
 
@@ -45,10 +42,6 @@ pub(super) async fn submit_form(
     request: RequestContext,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    // A voter of a lower level cannot read the request.
-    if !context.app.ports.has_level(FeatureLevel::NINTH) {
-        return Err(AppError::new(ErrorCode::NotFound).into());
-    }
     let only_alerted =
         context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
     view::render(&ObjectionPage {

@@ -54,7 +54,7 @@ pub(crate) fn render_page(
             problems: FieldErrors::default(),
             name: String::new(),
             fields,
-            asks_for_password: begins_with_password(workflow, app.ports.consensus.local_state().level()),
+            asks_for_password: begins_with_password(workflow),
             computer: ComputerParams::default(),
             open_task_path: None,
         });

@@ -12,7 +12,6 @@ use axum::response::Response;
 use passquorum_domain::directory::PersonQuery;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::activity;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::{MessageKey, text};
@@ -107,7 +106,7 @@ pub(super) async fn submit_search(
     let stage = match outcome {
         SearchOutcome::Check { view, problems: check_problems } => {
             problems = check_problems;
-            SearchStage::Check(activity::build_form(view, &request.locale.texts))
+            SearchStage::Check(view.into_form(&request.locale.texts))
         }
         SearchOutcome::People(people) => SearchStage::Results(people),
         SearchOutcome::TooMany => {

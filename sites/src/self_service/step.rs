@@ -216,7 +216,7 @@ fn render_step(
     let user_name = step.run.user_name.clone();
     let marker = step.run.marker.clone();
     let kind = step.run.kind;
-    let RunPage { bar: progress, content, time_left } = step.into_page(&request.locale.texts)?;
+    let RunPage { bar: progress, content, time_left } = step.into_page()?;
     match content {
         PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
             add_passcode_link(context, request, &mut form);

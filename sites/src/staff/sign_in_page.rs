@@ -149,7 +149,7 @@ fn reject_sign_in(
 ) -> Result<Response, PageError> {
     let input: String = input.chars().take(LoginName::MAX_LEN).collect();
     let rejected = RejectedForm { problems, entered: vec![("name".to_owned(), input.clone())] };
-    if let Some(redirect) = flash::redirect_with_problems(app, request, &rejected) {
+    if let Some(redirect) = flash::redirect_with_problems(request, &rejected) {
         return Ok(redirect);
     }
     let page = SignInPage::new(app, request, site, &input, rejected.problems)?;

@@ -12,8 +12,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderValue, Method, header};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::RejectedForm;
 use serde::{Deserialize, Serialize};
@@ -90,17 +88,8 @@ impl FlashMessage {
         }
     }
 
-    /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long, or before
-    /// feature level 7: a node of feature level 6 may serve the page, and does not know the cookie.
-    fn into_redirect(
-        self,
-        app: &App,
-        request: &RequestContext,
-        other_cookies_len: usize,
-    ) -> Option<Response> {
-        if app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
-            return None;
-        }
+    /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long.
+    fn into_redirect(self, request: &RequestContext, other_cookies_len: usize) -> Option<Response> {
         let encoded = URL_SAFE_NO_PAD.encode(serde_json::to_vec(&self).ok()?);
         let url = request.page_url();
         let fits = encoded.len() <= MAX_COOKIE_LEN
@@ -112,7 +101,6 @@ impl FlashMessage {
 /// Redirects with a failure, if both the form and the failure qualify for it. The response is to set `other_cookies_len` bytes
 /// besides.
 pub(crate) fn redirect_with_error(
-    app: &App,
     request: &RequestContext,
     error: &AppError,
     other_cookies_len: usize,
@@ -120,26 +108,19 @@ pub(crate) fn redirect_with_error(
     retry_path(&request.path).filter(|_| needs_redirect(error.code))?;
     let error = error.clone().localize(&request.locale.texts);
     let content = FlashContent::Failed { again: error.retry_path.is_some(), failure: error };
-    FlashMessage { path: request.path.clone(), request: request.request_id, what: content }.into_redirect(
-        app,
-        request,
-        other_cookies_len,
-    )
+    FlashMessage { path: request.path.clone(), request: request.request_id, what: content }
+        .into_redirect(request, other_cookies_len)
 }
 
 /// Redirects with the problems of a form's fields.
-pub(crate) fn redirect_with_problems(
-    app: &App,
-    request: &RequestContext,
-    rejected: &RejectedForm,
-) -> Option<Response> {
+pub(crate) fn redirect_with_problems(request: &RequestContext, rejected: &RejectedForm) -> Option<Response> {
     let RejectedForm { problems, entered: values } = rejected.clone();
     let content = FlashContent::Wrong(RejectedForm {
         problems: problems.localize(&request.locale.texts),
         entered: values,
     });
     FlashMessage { path: request.path.clone(), request: request.request_id, what: content }
-        .into_redirect(app, request, 0)
+        .into_redirect(request, 0)
 }
 
 /// The `Set-Cookie` that clears the result, if the browser has one.

@@ -166,7 +166,7 @@ async fn only_members_of_the_group_sign_in_and_all_others_are_answered_alike() {
     for (name, password) in refusals {
         let mut browser = Browser::new(world.node("n1"));
         browser.get("/admin/sign-in").await;
-        let page = browser.submit("/admin/sign-in", &[("name", name), ("password", password)]).await;
+        let page = browser.post("/admin/sign-in", &[("name", name), ("password", password)]).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert!(!page.html.contains(password), "the password is not shown again");
         let text =
@@ -206,14 +206,15 @@ async fn a_policy_is_made_changed_and_removed() {
     set(&mut fields, "lockout.duration", "60");
     set(&mut fields, "length.min", "14");
     set(&mut fields, &format!("scope.{CONNECTION}.denied_groups"), "CN=A,DC=example\r\nCN=B,DC=example");
-    fields.retain(|(name, _)| name != "complexity" && name != "workflow.UnlockAccount");
+    fields.retain(|(name, _)| name != "common" && name != "workflow.UnlockAccount");
     let saved = send(&mut browser, &path, &fields).await;
     assert_eq!(location(&saved), format!("{path}?saved=2"));
     assert!(browser.get(location(&saved)).await.html.contains("Saved as revision 2."));
 
     let changed = config(&world).policies[1].clone();
     assert_eq!((changed.lockout.threshold, changed.lockout.duration.0), (3, 60_000));
-    assert_eq!((changed.password_rules.len(), changed.scope[0].denied_groups.len()), (1, 2));
+    assert_eq!(changed.password_rules.len(), made.password_rules.len() - 1);
+    assert_eq!(changed.scope[0].denied_groups.len(), 2);
     let off: Vec<_> =
         changed.workflows.iter().filter(|workflow| !workflow.enabled).map(|w| &w.name).collect();
     assert_eq!(off, ["Unlock My Account", "My Notifications"]);

@@ -118,7 +118,7 @@ async fn suggestions_go_to_editors_only_and_a_directory_that_is_down_is_no_empty
 
 #[tokio::test]
 async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_revision() {
-    let world = World::raised();
+    let world = World::new();
     let mut mine = administrator(&world).await;
     let mut theirs = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
@@ -145,7 +145,7 @@ async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_
 
 #[tokio::test]
 async fn an_old_form_brings_back_nothing_that_was_removed_since() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
     for (index, name) in ["First", "Second"].into_iter().enumerate() {
@@ -178,7 +178,7 @@ async fn rights_are_judged_on_the_merged_result() {
 
 #[tokio::test]
 async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
-    let world = World::raised();
+    let world = World::new();
     change_policy(&world, |policy| policy.scope[0].allowed_ous = vec![dn("DC=example,DC=com")]);
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/policies/new").await;
@@ -201,7 +201,7 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
 
 #[tokio::test(start_paused = true)]
 async fn rejected_test_email_is_reported_as_failed() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mail = [
         ("general.mail.sender", "pw@example.com"),
@@ -223,7 +223,7 @@ async fn job(browser: &mut Browser, label: &str) -> (String, Vec<(String, String
 
 #[tokio::test(start_paused = true)]
 async fn the_link_of_a_job_ticks_its_box_and_no_other() {
-    let world = World::raised();
+    let world = World::new();
     let mut policy = crate::fakes::policy();
     policy.helpdesk.tasks.clear();
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
@@ -258,7 +258,7 @@ async fn a_page_leads_to_its_part_of_the_manual_which_shows_no_markup() {
 
 #[tokio::test]
 async fn a_new_policy_goes_first_by_default() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let groups = format!("scope.{CONNECTION}.allowed_groups");
     let values = [("name", "Desk"), (groups.as_str(), "PQ Helpdesk")];
@@ -269,7 +269,7 @@ async fn a_new_policy_goes_first_by_default() {
 
 #[tokio::test]
 async fn the_time_zone_has_its_own_field_and_the_start_time_may_name_one() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     for (field, value, stored) in [
         ("general.time_zone", "Europe/Berlin", "03:00 Europe/Berlin"),
@@ -295,7 +295,7 @@ async fn the_time_zone_has_its_own_field_and_the_start_time_may_name_one() {
 
 #[tokio::test]
 async fn the_history_gives_a_long_first_value() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let networks = ["10.0.0.0/8", "172.16.0.0/12", "192.0.2.0/24", "198.51.100.0/24"];
     edit(&mut browser, "/admin/general", &[("general.inside_networks", &networks.join("\n"))]).await;

@@ -448,7 +448,7 @@ async fn the_audit_is_read_in_runs() {
     let numbers: Vec<_> =
         page["records"].as_array().unwrap().iter().map(|record| record["seq"].clone()).collect();
     assert_eq!(numbers, [2, 3]);
-    assert_eq!(page["last"], 4);
+    assert_eq!(page["last"], api.consensus.state().totals().audit_seq);
     for query in ["limit=0", "limit=1001", "limit=x", "before=3"] {
         api.call("GET", &format!("/api/v1/audit?{query}"), &[], "").await.problem(400, "PQ-BAD-INPUT");
     }

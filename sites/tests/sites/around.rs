@@ -252,7 +252,7 @@ async fn a_changed_password_is_proved_on_a_page_before_its_script() {
 
 #[tokio::test]
 async fn an_administrator_writes_one_in_the_designer_and_tries_it() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/workflows/{FORGOT}");
     let mut fields = fields_of(&browser.get(&path).await);

@@ -85,7 +85,7 @@ async fn a_wrong_answer_is_one_row_and_the_filters_narrow_by_day_and_group() {
     visitor.post(STEP, &ANSWERS.map(|(field, _)| (field, "wrong answer"))).await;
     let mut root = administrator(&world).await;
     let saved = "alice saved security questions";
-    let wrong = "Wrong answer, password or code: 4 attempts left";
+    let wrong = "Security questions (incorrect): 4 attempts left";
     for (query, expected) in [
         ("from=&to=&group=everything", [true, true, false]),
         ("each=on", [true, true, true]),

@@ -13,14 +13,13 @@ use crate::staff::{administrator, fields_of, location, send, set, sign_in};
 use http::StatusCode;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{AttemptId, BulkTaskId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use uuid::Uuid;
@@ -75,7 +74,7 @@ fn records(world: &World, is_meant: impl Fn(&AuditEvent) -> bool) -> usize {
 
 /// A realm in which the group *Staff* has 60 users besides its administrator.
 fn crowded() -> World {
-    let world = World::raised();
+    let world = World::new();
     hire(&world, (0..58).map(|number| format!("user{number}")));
     world
 }
@@ -96,7 +95,7 @@ pub(crate) async fn lock_by_task(world: &World, account: &str) {
 
 #[tokio::test]
 async fn an_unconfirmed_forced_change_is_a_problem() {
-    let world = World::raised();
+    let world = World::new();
     world
         .directory
         .edit("alice", |user| user.edit_logon_state = |state| state.status.must_change_password = false);
@@ -109,7 +108,7 @@ async fn an_unconfirmed_forced_change_is_a_problem() {
 
 #[tokio::test]
 async fn responder_and_approver_must_reauthenticate_first() {
-    let world = World::raised();
+    let world = World::new();
     give(&world, "olga", AdminRole::Responder);
     let mut olga = signed_in(&world, "olga").await;
     let mut root = administrator(&world).await;
@@ -122,7 +121,7 @@ async fn responder_and_approver_must_reauthenticate_first() {
 
 #[tokio::test]
 async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role() {
-    let world = World::raised();
+    let world = World::new();
     give(&world, "olga", AdminRole::Responder);
     give(&world, "hilda", AdminRole::Responder);
     let mut olga = signed_in(&world, "olga").await;
@@ -146,7 +145,7 @@ async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role()
 
 #[tokio::test]
 async fn responder_cannot_subvert_or_block_approval() {
-    let world = World::raised();
+    let world = World::new();
     give(&world, "olga", AdminRole::Responder);
     let mut olga = signed_in(&world, "olga").await;
     let harmless = dry_run(&mut olga, &[("users", "alice"), FORCE]).await;
@@ -168,20 +167,9 @@ async fn responder_cannot_subvert_or_block_approval() {
     request(&mut root, &[("users", "bob"), FORCE]).await;
 }
 
-#[test]
-fn the_role_of_responders_needs_the_feature_level_that_has_it() {
-    let mut config = crate::fakes::config();
-    let before = config.required_level();
-    let responders = AdministratorGroup { role: AdminRole::Responder, ..config.administrators[0].clone() };
-    config.administrators.push(responders);
-    let change = ConfigChange::SetAdministrators(config.administrators.clone());
-    assert!(before < FeatureLevel::SEVENTH);
-    assert_eq!([config.required_level(), change.required_level()], [FeatureLevel::SEVENTH; 2]);
-}
-
 #[tokio::test]
 async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "bob", "Bob-0ld-Secret").await;
     take_methods(&world, 1);
     add_app(&world, "alice").await;
@@ -248,7 +236,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
 
 #[tokio::test]
 async fn a_task_does_not_start_if_its_users_have_changed_since_the_dry_run() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let shown = dry_run(&mut browser, &[STAFF, FORCE]).await;
     hire(&world, ["newcomer".to_owned()]);
@@ -267,7 +255,7 @@ async fn a_task_does_not_start_if_its_users_have_changed_since_the_dry_run() {
 
 #[tokio::test]
 async fn a_form_with_mistakes_comes_back_with_each_of_them() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     world.directory.lose("CN=Gone,DC=example,DC=com");
     let many = "x\n".repeat(1001);
@@ -287,13 +275,11 @@ async fn a_form_with_mistakes_comes_back_with_each_of_them() {
     assert!(
         !no_users.html.contains("value=\"start\"") && world.consensus.state().bulk_tasks().next().is_none()
     );
-    let old = administrator(&World::new()).await.get(PATH).await;
-    assert!(old.html.contains("need feature level 7") && !old.html.contains("Dry run<"));
 }
 
 #[tokio::test]
 async fn only_another_administrator_approves_and_only_within_a_day() {
-    let world = World::raised();
+    let world = World::new();
     demand_approval(&world);
     let mut browser = administrator(&world).await;
     let address = request(&mut browser, &[&[STAFF], &LOCK[..]].concat()).await;
@@ -392,7 +378,7 @@ async fn a_stop_and_a_recovery_each_end_a_task_for_good() {
 
 #[tokio::test]
 async fn an_attempt_that_is_being_checked_does_not_lift_the_lock_and_operators_are_warned_of_it() {
-    let world = World::raised();
+    let world = World::new();
     let attempt = AttemptId(Uuid::from_u128(1));
     let target = AttemptTarget::User(subject(&world, "alice"));
     world.consensus.apply(Action::CountAttempt { attempt, target, policy: None }).unwrap();
@@ -408,7 +394,7 @@ async fn an_attempt_that_is_being_checked_does_not_lift_the_lock_and_operators_a
 
 #[tokio::test]
 async fn the_realm_keeps_ten_tasks_for_a_week() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let fields = [STAFF, FORCE];
     for _ in 0..BulkTask::MAX_STORED {

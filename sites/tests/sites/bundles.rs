@@ -70,7 +70,7 @@ fn trust() -> String {
 
 #[tokio::test]
 async fn chosen_workflows_are_downloaded_and_the_audit_has_it() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let list = browser.get(&format!("/admin/policies/{POLICY}/workflows")).await;
     assert!(list.html.contains(&path(POLICY, "export")) && list.html.contains(&path(POLICY, "import")));
@@ -95,7 +95,7 @@ async fn chosen_workflows_are_downloaded_and_the_audit_has_it() {
 
 #[tokio::test]
 async fn another_realms_workflows_are_taken_once_it_is_trusted_and_what_they_change_was_seen() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let before = policy(&world);
     let forgot = before.workflows.iter().find(|one| one.kind == WorkflowKind::ForgotPassword).unwrap();
@@ -135,7 +135,7 @@ async fn another_realms_workflows_are_taken_once_it_is_trusted_and_what_they_cha
 
 #[tokio::test]
 async fn rejected_import_shows_why_and_changes_nothing() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let before = policy(&world);
     let clash = Workflow { id: before.workflows[0].id, ..badge(None) };
@@ -162,7 +162,7 @@ async fn rejected_import_shows_why_and_changes_nothing() {
 
 #[tokio::test]
 async fn individually_selected_questions_are_matched_by_text() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let theirs = QuestionId(Uuid::from_u128(0xe0));
     let asks = QuestionAuthentication::with_selection(QuestionSelection::These(vec![theirs]));

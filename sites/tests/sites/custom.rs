@@ -206,7 +206,7 @@ async fn an_activity_that_keeps_too_much_fails_and_a_command_that_does_is_not_kn
 
 #[tokio::test]
 async fn an_administrator_makes_one_in_the_designer_and_tries_it() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/workflows/{FORGOT}");
     let page = browser.get(&path).await;

@@ -325,7 +325,7 @@ async fn weekday_schedule_reminds_in_time_without_weekend_emails() {
 
 #[tokio::test]
 async fn an_administrator_gives_a_task_days_and_a_time_and_sees_when_it_runs_next() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get("/admin/general").await);
     set(&mut fields, "general.schedules.statistics", "someday");
@@ -398,7 +398,7 @@ async fn users_are_counted_by_how_they_stand() {
 
 #[tokio::test]
 async fn only_nonexempt_leavers_lose_their_profile() {
-    let world = World::raised();
+    let world = World::new();
     hire(&world, ["stays", "works", "theirs"].map(str::to_owned));
     for (name, password) in
         [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret"), ("works", "Bob-0ld-Secret")]

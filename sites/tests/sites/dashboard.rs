@@ -45,7 +45,7 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
 
 #[tokio::test]
 async fn the_dashboard_counts_the_safeguards_that_are_off() {
-    let world = World::raised();
+    let world = World::new();
     let config = RealmConfig::clone(world.consensus.state().config().unwrap());
     let count = passquorum_sites_engine::configuration::safeguards::count_off(&config);
     assert!(first_page(&world).await.contains(&format!("safeguards that are off: {count}.")));
@@ -57,7 +57,7 @@ async fn the_dashboard_counts_the_safeguards_that_are_off() {
 
 #[tokio::test]
 async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_its_charts() {
-    let world = World::raised();
+    let world = World::new();
     let page = first_page(&world).await;
     assert!(page.contains("No node has recorded a completed backup") && page.contains("backup schedule set"));
     assert!(page.contains("Add a mail server"), "{page}");
@@ -109,17 +109,9 @@ async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_on
 }
 
 #[tokio::test]
-async fn statistics_keep_five_fields_until_the_upgrade_finishes() {
-    let world = World::new();
-    count_next_day(&world).await;
-    let counted = serde_json::to_value(world.consensus.state().statistics().unwrap()).unwrap();
-    assert_eq!(counted.as_object().unwrap().len(), 5, "{counted}");
-}
-
-#[tokio::test]
 async fn a_method_that_was_added_after_the_count_shows_only_with_the_next_one() {
     let apps = |users: u8| format!("Authenticator app</th>\n<td class=\"count\">{users}</td>");
-    let world = World::raised();
+    let world = World::new();
     crate::helpdesk_tasks::by_method::take_methods(&world, 1);
     count_next_day(&world).await;
     crate::helpdesk_tasks::by_method::add_app(&world, "alice").await;
@@ -172,7 +164,7 @@ pub(crate) fn is_ticked(page: &str, step: &str) -> bool {
 
 #[tokio::test]
 async fn the_checklist_ticks_itself_off() {
-    let before = first_page(&World::raised()).await;
+    let before = first_page(&World::new()).await;
     assert!(before.contains("Rollout</span>") && !before.contains("class=\"charts\""), "{before}");
     let world = busy_day().await;
     enable_email(&world, NoticeRecipients::default());
@@ -207,7 +199,7 @@ async fn the_dashboard_reads_each_entry_once_until_the_store_changes() {
 
 #[tokio::test]
 async fn one_list_has_each_thing_to_do_once() {
-    let world = World::raised();
+    let world = World::new();
     raise_findings(&world);
     let page = first_page(&world).await;
     let (_, rest) = page.split_once("<h2>To do</h2>").unwrap();
@@ -221,7 +213,7 @@ async fn one_list_has_each_thing_to_do_once() {
 
 #[tokio::test]
 async fn the_verdict_is_marked_and_the_list_goes_from_errors_to_notes() {
-    let world = World::raised();
+    let world = World::new();
     raise_findings(&world);
     let note = Finding::new(FindingCode::NobodyRegistered, "Nobody has registered.", "Invite users.");
     world.consensus.board().set("rehearsal", vec![note]);

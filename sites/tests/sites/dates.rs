@@ -83,7 +83,7 @@ async fn no_page_or_email_shows_an_iso_date() {
 #[tokio::test]
 async fn user_operator_and_administrator_read_one_deadline() {
     const DEADLINE: &str = "1 Oct 2026, 01:59";
-    let world = with_deadline(World::raised()).await;
+    let world = with_deadline(World::new()).await;
     let invitation = format!("/self-service/start/register\n\nRegister by {DEADLINE} CEST.");
     assert!(letters(&world).iter().any(|email| email.text.contains(&invitation)), "{:?}", letters(&world));
     let mut root = administrator(&world).await;

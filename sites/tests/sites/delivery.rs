@@ -43,7 +43,7 @@ fn system(target: SystemTarget) -> ConnectedSystem {
 
 /// alice is registered, and has an account in a second directory.
 pub(crate) async fn world() -> World {
-    let world = World::raised();
+    let world = World::new();
     let ldaps = LdapsSettings {
         servers: vec!["ldaps://ldap.example.com".into()],
         base: DistinguishedName::parse("dc=other").unwrap(),

@@ -49,7 +49,7 @@ fn items(page: &Page) -> Vec<String> {
 
 #[tokio::test]
 async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_saved() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let before = world.consensus.state();
     let list = browser.get(&workflows()).await;
@@ -114,7 +114,7 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
 
 #[tokio::test]
 async fn every_problem_of_a_draft_is_beside_what_it_is_about() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut page = browser.get(&format!("{}/new", workflows())).await;
     for button in ["add.reset", "add.questions", "add.agreement"] {
@@ -146,7 +146,7 @@ async fn every_problem_of_a_draft_is_beside_what_it_is_about() {
 
 #[tokio::test]
 async fn save_preview_shows_changes_and_preserves_input() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("{}/{FORGOT}", workflows());
     let page = browser.get(&path).await;
@@ -183,7 +183,7 @@ async fn save_preview_shows_changes_and_preserves_input() {
 
 #[tokio::test]
 async fn workflows_are_copied_and_custom_ones_removed() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let page = browser.get(&format!("{}/new?from={FORGOT}", workflows())).await;
     assert!(page.html.contains("value=\"Copy of Forgot my password\""), "{}", page.html);
@@ -210,7 +210,7 @@ async fn workflows_are_copied_and_custom_ones_removed() {
 
 #[tokio::test]
 async fn a_draft_is_seen_page_by_page_and_nothing_on_the_pages_can_be_sent() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut page = browser.get(&format!("{}/{FORGOT}", workflows())).await;
     let before = world.consensus.state();
@@ -246,7 +246,7 @@ async fn try_on(browser: &mut Browser, page: &Page, name: &str) -> Page {
 
 #[tokio::test]
 async fn a_dry_run_tells_what_would_be_and_changes_nothing_but_the_audit() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let mut browser = administrator(&world).await;
     let page = browser.get(&format!("{}/{FORGOT}", workflows())).await;

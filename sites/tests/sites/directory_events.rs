@@ -100,9 +100,8 @@ fn create_object(world: &World, reference: Reference, member: &str) {
     }
 }
 
-async fn realm(level: u32, reference: Reference) -> World {
+async fn realm(reference: Reference) -> World {
     let world = World::new();
-    world.raise_to(level.into());
     hire(&world, ["carol", "dave"].map(str::to_owned));
     for account in USERS {
         world.directory.edit(account, |user| {
@@ -121,12 +120,11 @@ async fn realm(level: u32, reference: Reference) -> World {
 }
 
 /// One line for each pair of a reference and an event after which some user is treated wrongly.
-async fn failing_cells(level: u32, events: &[Event], mut is_sampled: impl FnMut() -> bool) -> Vec<String> {
+async fn failing_cells(events: &[Event], mut is_sampled: impl FnMut() -> bool) -> Vec<String> {
     let mut failures = Vec::new();
-    let unserved =
-        observe(&realm(level, Reference::DeniedGroup).await, Reference::DeniedGroup).await.remove(0);
+    let unserved = observe(&realm(Reference::DeniedGroup).await, Reference::DeniedGroup).await.remove(0);
     for reference in Reference::ALL {
-        let before = observe(&realm(level, reference).await, reference).await;
+        let before = observe(&realm(reference).await, reference).await;
         let (member, outsider) = (&before[0], &before[2]);
         assert_ne!(member, outsider, "{reference:?} has no effect that this test sees");
         for event in events.iter().copied().filter(|_| is_sampled()) {
@@ -135,7 +133,7 @@ async fn failing_cells(level: u32, events: &[Event], mut is_sampled: impl FnMut(
             if event.has_namesake() && reference.effect() == Effect::ChoosesPolicy {
                 expected[1] = &unserved;
             }
-            let world = realm(level, reference).await;
+            let world = realm(reference).await;
             event.apply(&world, reference);
             for moment in ["at once", "after a refresh"] {
                 let after = observe(&world, reference).await;
@@ -155,15 +153,5 @@ async fn failing_cells(level: u32, events: &[Event], mut is_sampled: impl FnMut(
 
 #[tokio::test]
 async fn every_reference_follows_its_object() {
-    assert_eq!(failing_cells(10, &Event::ALL, sample(5)).await, [""; 0]);
-}
-
-/// Level 9 records no ids, so this shows that each row of the grid can fail.
-#[tokio::test]
-async fn without_ids_a_rename_breaks_every_reference() {
-    let failures = failing_cells(9, &[Event::Rename], || true).await;
-    for reference in Reference::ALL {
-        let cell = format!("{reference:?} x Rename,");
-        assert!(failures.iter().any(|failure| failure.starts_with(&cell)), "{reference:?}");
-    }
+    assert_eq!(failing_cells(&Event::ALL, sample(5)).await, [""; 0]);
 }

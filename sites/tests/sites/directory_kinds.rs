@@ -35,7 +35,7 @@ async fn add_connection(world: &World) -> DomainConnection {
 
 #[tokio::test]
 async fn the_form_saves_the_kind_with_its_profile_attribute() {
-    let world = World::raised();
+    let world = World::new();
     let saved = add_connection(&world).await;
     assert_eq!((saved.kind(), saved.profile_attribute.as_str()), (DirectoryKind::Ds389, "carLicense"));
     let mut browser = administrator(&world).await;
@@ -45,7 +45,7 @@ async fn the_form_saves_the_kind_with_its_profile_attribute() {
 
 #[tokio::test]
 async fn a_connection_for_passwords_only_finds_no_user() {
-    let world = World::raised();
+    let world = World::new();
     let saved = add_connection(&world).await;
     for (passwords_only, name) in [(true, "alice"), (true, "LINUX\\alice"), (false, "alice")] {
         let mut ldaps = saved.ldaps().unwrap().clone();
@@ -60,7 +60,7 @@ async fn a_connection_for_passwords_only_finds_no_user() {
 
 #[tokio::test]
 async fn a_missing_protected_group_is_reported() {
-    let world = World::raised();
+    let world = World::new();
     let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
     let config = RealmConfig { connections: vec![saved.clone()], ..config() };
     world.directory.lose("cn=wheel,dc=example,dc=com");
@@ -70,7 +70,7 @@ async fn a_missing_protected_group_is_reported() {
 
 #[tokio::test]
 async fn unproven_members_of_a_role_are_named() {
-    let world = World::raised();
+    let world = World::new();
     let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
     let groups = unproven_roles::groups_to_check(world.consensus.state().config().unwrap(), &saved);
     assert!(unproven_roles::list_notices(&*world.directory, &groups).await.is_empty());

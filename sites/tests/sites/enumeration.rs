@@ -92,7 +92,6 @@ async fn known_and_unknown_users_see_identical_pages() {
 async fn hidden_names_are_alike_too() {
     for personal_data in [PersonalData::DisplayName, PersonalData::Hidden] {
         let world = world_with(0).await;
-        world.raise();
         crate::personal_data::show(&world, personal_data);
         all_are_alike(&world, "forgot-password", &WRONG).await;
     }

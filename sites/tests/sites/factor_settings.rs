@@ -14,7 +14,6 @@ use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -78,7 +77,7 @@ async fn add_provider(browser: &mut Browser, template: &str) {
 
 #[tokio::test]
 async fn radius_servers_are_added_and_removed_and_a_secret_stays_with_its_address() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let page = edit(&mut browser, RADIUS, &[("server.0.address", "one.example:1812")]).await;
     assert!(page.html.contains("f-server-0-secret-problem"), "{}", page.html);
@@ -100,7 +99,7 @@ async fn radius_servers_are_added_and_removed_and_a_secret_stays_with_its_addres
 
 #[tokio::test]
 async fn every_template_becomes_a_provider_that_an_untouched_form_does_not_change() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     for template in ProviderTemplate::ALL {
         add_provider(&mut browser, template.key()).await;
@@ -132,7 +131,7 @@ async fn the_history_shows_times_as_such_and_no_secret() {
 #[tokio::test]
 async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_nothing_needs_it() {
     const PATH: &str = "/admin/factors/issuer-company";
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     saved(&mut browser, SITES, &[("sites", "https://reset.corp.example")]).await;
     let groups = format!("issuer.groups.{CONNECTION}");
@@ -169,7 +168,7 @@ async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_noth
 
 #[tokio::test]
 async fn an_administrator_is_warned_before_they_lock_themselves_out() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     saved(&mut browser, SITES, &[("sites", "https://reset.corp.example")]).await;
     let page = edit(&mut browser, STAFF, &[("staff.second_factor_roles.full", "on")]).await;
@@ -209,19 +208,6 @@ fn new_passkey(world: &World) -> Credential {
     }
 }
 
-#[tokio::test]
-async fn at_level_9_a_former_passkey_domain_is_not_recorded() {
-    let world = World::new();
-    world.raise_to(FeatureLevel::NINTH);
-    saved(&mut administrator(&world).await, SITES, &[("sites", "https://reset.corp.example")]).await;
-    let subject = crate::helpdesk_tasks::by_method::subject(&world, "alice");
-    world.consensus.apply(Action::AddCredential { subject, credential: new_passkey(&world) }).unwrap();
-    let mut general = config(&world).general.clone();
-    general.factors.passkey_domain = Some("corp.example".to_owned());
-    world.consensus.configure(ConfigChange::SetGeneral(general));
-    assert_eq!(world.consensus.state().usable_credentials(subject).count(), 1);
-}
-
 fn forgot() -> String {
     format!("/admin/policies/{POLICY}/workflows/{}", Uuid::from_u128(101))
 }
@@ -233,12 +219,18 @@ fn first_step(world: &World) -> Activity {
 }
 
 #[tokio::test]
-async fn designer_accepts_combined_and_legacy_method_forms() {
-    let world = World::raised();
+async fn designer_combines_methods() {
+    let world = World::new();
     let mut browser = administrator(&world).await;
-    let old =
-        [("a.0.kind", "methods"), ("a.0.place.questions", "2"), ("a.0.place.password", "1"), ("do", "save")];
-    saved(&mut browser, &forgot(), &old).await;
+    let any_one = [
+        ("a.0.kind", "methods"),
+        ("a.0.place.questions", "2"),
+        ("a.0.place.password", "1"),
+        ("a.0.needs.methods", "1"),
+        ("a.0.needs.strong", "0"),
+        ("do", "save"),
+    ];
+    saved(&mut browser, &forgot(), &any_one).await;
     assert!(
         matches!(first_step(&world), Activity::AuthenticationMethods(methods) if methods.accepts_any_one())
     );
@@ -286,7 +278,7 @@ async fn designer_accepts_combined_and_legacy_method_forms() {
 
 #[tokio::test]
 async fn a_policy_lets_factors_and_another_way_verify_callers_without_questions() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
     let mut values = vec![("helpdesk.verification", "on"), ("helpdesk.verification.questions", "0")];
@@ -299,22 +291,8 @@ async fn a_policy_lets_factors_and_another_way_verify_callers_without_questions(
 }
 
 #[tokio::test]
-async fn factor_settings_require_a_finished_upgrade() {
-    let world = World::new();
-    let mut browser = administrator(&world).await;
-    for (path, values) in [
-        (SITES.to_owned(), &[("sites", "https://reset.corp.example")][..]),
-        (format!("/admin/policies/{POLICY}"), &[("helpdesk.another_way", "on")]),
-        (forgot(), &[("a.0.kind", "factor"), ("a.0.factor", "app"), ("do", "save")]),
-    ] {
-        let page = edit(&mut browser, &path, values).await;
-        assert!(page.html.contains("PQ-UPGRADE-UNFINISHED"), "{path}: {}", page.html);
-    }
-}
-
-#[tokio::test]
 async fn the_search_leads_to_the_forms() {
-    let mut browser = administrator(&World::raised()).await;
+    let mut browser = administrator(&World::new()).await;
     for (query, path, field) in [
         ("blast", RADIUS, "f-server-0-accept-unsigned"),
         ("country+code", "/admin/factors/new-provider", "f-provider-country-code"),

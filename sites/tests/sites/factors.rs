@@ -28,7 +28,7 @@ pub(crate) fn reset() -> Activity {
 
 /// A realm whose *Register* takes a password and then every method that needs no service.
 pub(crate) fn registering() -> World {
-    let world = World::raised();
+    let world = World::new();
     let config = world.consensus.state().config().unwrap().clone();
     let mut general = config.general.clone();
     let mut policy = config.policies.first().unwrap().clone();

@@ -94,6 +94,11 @@ impl World {
     }
 
     pub(crate) fn with(config: RealmConfig) -> Self {
+        Self::at_level(config, FeatureLevel::CURRENT)
+    }
+
+    /// For tests of an upgrade. The sites serve it only from the floor on.
+    pub(crate) fn at_level(config: RealmConfig, level: FeatureLevel) -> Self {
         let at = Timestamp(1_790_000_000_000);
         let mut state = RealmState::default();
         let create = CreateRealm {
@@ -136,7 +141,7 @@ impl World {
             board: Mutex::default(),
         });
         let vault = Arc::new(FakeVault(AtomicU64::new(0)));
-        Self {
+        let world = Self {
             history: Arc::new(FakeHistory::of(consensus.clone(), vault.clone())),
             consensus,
             directory: Arc::new(FakeHost::of(users)),
@@ -146,12 +151,14 @@ impl World {
             breaches: Arc::default(),
             extensions: Arc::default(),
             services: Arc::default(),
-        }
+        };
+        world.raise_to(level);
+        world
     }
 
-    /// A realm at the newest feature level, with these steps in *Forgot my password*.
+    /// A realm with these steps in *Forgot my password*.
     pub(crate) fn with_steps(activities: Vec<Activity>) -> Self {
-        let world = Self::raised();
+        let world = Self::new();
         world.set_steps(activities);
         world
     }
@@ -163,18 +170,6 @@ impl World {
             policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ForgotPassword);
         forgot.unwrap().activities = activities;
         self.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
-    }
-
-    /// A realm at the newest feature level.
-    pub(crate) fn raised() -> Self {
-        let world = Self::new();
-        world.raise();
-        world
-    }
-
-    /// Raises the realm to the newest feature level.
-    pub(crate) fn raise(&self) {
-        self.raise_to(FeatureLevel::CURRENT);
     }
 
     pub(crate) fn raise_to(&self, level: FeatureLevel) {

@@ -76,15 +76,15 @@ async fn unlock_my_account_leaves_the_password_alone() {
 }
 
 #[tokio::test]
-async fn manage_my_passwords_asks_for_the_old_and_the_new_one_on_one_page() {
+async fn a_change_asks_for_the_current_password_and_then_for_the_new_one() {
     let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     let page = start(&mut browser, "change-password", "alice").await;
-    assert!(page.html.contains("Current password"), "{}", page.html);
-    let wrong = [("current", "Not-It-At-All-1"), NEW[0], NEW[1]];
-    let page = browser.post(STEP, &wrong).await;
+    assert!(!page.html.contains("id=\"new\""), "{}", page.html);
+    let page = browser.post(STEP, &[("password", "Not-It-At-All-1")]).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(page.html.contains("You have 4 attempts left."), "{}", page.html);
+    browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     let page = browser.post(STEP, &[("current", "Alice-0ld-Secret"), NEW[0], NEW[1]]).await;
     assert_eq!(page.heading(), "Your password has been changed");
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
@@ -92,7 +92,7 @@ async fn manage_my_passwords_asks_for_the_old_and_the_new_one_on_one_page() {
 
 #[tokio::test]
 async fn a_change_lists_the_domains_rules_after_the_current_password() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "change-password", "alice").await;
     let refused = browser.post(STEP, &[("password", "Not-It-At-All-1")]).await.html;
@@ -199,11 +199,7 @@ async fn a_replayed_cookie_cannot_reset_twice() {
     let mut replay = answering;
     replay.post(STEP, &ANSWERS).await;
     let page = replay.post(STEP, &[("new", "Evil-Horse-9"), ("confirm", "Evil-Horse-9")]).await;
-    assert_eq!(
-        page.status,
-        StatusCode::CONFLICT,
-        "an earlier state of the same run leads to the same ticket"
-    );
+    assert_eq!(page.status, StatusCode::GONE, "an earlier state of the same run has ended too");
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 

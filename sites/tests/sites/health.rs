@@ -86,7 +86,7 @@ struct Realm {
 
 impl Realm {
     fn new(policies: u8) -> Self {
-        let world = World::raised();
+        let world = World::new();
         *world.consensus.is_alone.lock().unwrap() = true;
         enable_email(&world, NoticeRecipients { user: false, administrators: false });
         let code = EmailCodeAuthentication { digits: 6, life: Span::minutes(10), to: CodeAddress::Directory };

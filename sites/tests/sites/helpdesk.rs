@@ -70,7 +70,8 @@ async fn an_operator_does_not_get_into_administration_nor_an_administrator_into_
     assert_eq!(location(&look(&mut hilda, "/admin/").await), "/admin/sign-in");
     let mut root = Browser::new(world.node("n1"));
     let page = sign_in(&mut root, "helpdesk", "root", "Rita-0ld-Secret").await;
-    assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert_eq!(location(&page), "/helpdesk/sign-in");
+    assert_eq!(location(&look(&mut root, "/helpdesk/").await), "/helpdesk/sign-in");
 }
 
 #[tokio::test]
@@ -184,7 +185,7 @@ async fn address_of(browser: &mut Browser, name: &str) -> String {
 
 #[tokio::test]
 async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operator() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
     assert!(!alice.to_lowercase().contains("alice"), "{alice}");
@@ -201,7 +202,7 @@ async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operat
 
 #[tokio::test]
 async fn unmanaged_and_unknown_user_urls_respond_alike() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
     let olga = alice.replace("01", "03");
@@ -217,9 +218,4 @@ async fn unmanaged_and_unknown_user_urls_respond_alike() {
         let page = look(&mut browser, address).await;
         assert_eq!((page.status, &page.html), (StatusCode::NOT_FOUND, &unknown_user.html), "{address}");
     }
-}
-
-#[tokio::test]
-async fn a_reload_leads_to_the_search_until_the_upgrade_is_finished() {
-    assert_eq!(address_of(&mut operator(&World::new()).await, "alice").await, "/helpdesk/");
 }

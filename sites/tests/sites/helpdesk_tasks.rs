@@ -7,7 +7,6 @@ pub(crate) mod by_method;
 pub(crate) mod by_number;
 mod card;
 mod kept;
-pub(crate) mod levels;
 mod lost_method;
 mod objection;
 mod read_back;
@@ -57,6 +56,14 @@ pub(crate) fn configure(world: &World, helpdesk: HelpdeskPolicy) {
 }
 
 /// A policy that allows the realm's operators every task.
+/// A realm with this helpdesk, whose users register methods.
+fn world_with_methods(helpdesk: HelpdeskPolicy) -> World {
+    let world = World::new();
+    configure(&world, helpdesk);
+    by_method::take_methods(&world, 1);
+    world
+}
+
 pub(crate) fn all() -> HelpdeskPolicy {
     HelpdeskPolicy { tasks: HelpdeskTask::workflow_tasks().collect(), ..HelpdeskPolicy::default() }
 }
@@ -117,7 +124,7 @@ async fn lock_out(world: &World, account: &str) {
 
 #[tokio::test]
 async fn policy_operators_help_only_that_policys_users() {
-    let world = World::raised();
+    let world = World::new();
     let group = dn("CN=Rest Desk,DC=example,DC=com");
     let mut rest = ManagementPolicy { id: PolicyId(Uuid::from_u128(77)), name: "Rest".into(), ..policy() };
     rest.scope[0].allowed_groups.clear();
@@ -161,7 +168,7 @@ async fn policy_operators_help_only_that_policys_users() {
 
 #[tokio::test]
 async fn denied_operator_group_fails_closed() {
-    let world = World::raised();
+    let world = World::new();
     let group = dn("CN=Interns,DC=example,DC=com");
     let denied = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
     configure(&world, HelpdeskPolicy { denied, ..all() });
@@ -182,7 +189,7 @@ async fn denied_operator_group_fails_closed() {
 
 #[tokio::test]
 async fn the_lock_of_staff_is_lifted_by_the_realms_operators_alone() {
-    let world = World::raised();
+    let world = World::new();
     let group = dn("CN=Desk,DC=example,DC=com");
     let groups = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
     configure(&world, HelpdeskPolicy { groups, ..all() });
@@ -201,7 +208,7 @@ async fn the_lock_of_staff_is_lifted_by_the_realms_operators_alone() {
 
 #[tokio::test]
 async fn disallowed_tasks_are_neither_offered_nor_executed() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, HelpdeskPolicy::default());
     world.directory.edit("alice", |user| {
@@ -228,7 +235,7 @@ async fn disallowed_tasks_are_neither_offered_nor_executed() {
 
 #[tokio::test]
 async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_operator_and_person() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, all());
     let mut browser = hilda(&world).await;
@@ -301,7 +308,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
 
 #[tokio::test]
 async fn a_form_for_a_passcode_that_is_sent_again_leaves_the_first_one_good() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     let fields = named(&world, "alice", "1");
@@ -317,7 +324,7 @@ async fn a_form_for_a_passcode_that_is_sent_again_leaves_the_first_one_good() {
 
 #[tokio::test]
 async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.password_rules.push(PasswordRule::Breached(BreachedRule {}));
@@ -363,7 +370,7 @@ async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
 
 #[tokio::test]
 async fn operator_is_warned_when_password_change_is_unenforced() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     world.directory.set_controller(Controller::NeverDemands);
@@ -374,7 +381,7 @@ async fn operator_is_warned_when_password_change_is_unenforced() {
 
 #[tokio::test]
 async fn staff_accounts_allow_only_profile_unlock() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     for (path, task, more) in TASK_FORMS {
@@ -388,7 +395,7 @@ async fn staff_accounts_allow_only_profile_unlock() {
 
 #[tokio::test]
 async fn result_is_shown_despite_a_failed_user_lookup() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     find(&mut browser, "alice").await;
@@ -403,7 +410,7 @@ async fn result_is_shown_despite_a_failed_user_lookup() {
 
 #[tokio::test]
 async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_and_once() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, all());
     let digest = || world.directory.user("alice").profile.unwrap().digest;
@@ -451,7 +458,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
 
 #[tokio::test]
 async fn helpdesk_actions_send_notifications_according_to_policy() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     lock_out(&world, "alice").await;
     configure(&world, all());

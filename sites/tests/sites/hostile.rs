@@ -167,7 +167,8 @@ async fn overlong_password_is_rejected_not_truncated() {
     let world = World::new();
     let node = world.node("n1");
     let mut browser = Browser::new(node);
-    let page = start(&mut browser, "change-password", "alice").await;
+    start(&mut browser, "change-password", "alice").await;
+    let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     for field in ["current", "new", "confirm"] {
         let line = page.html.lines().find(|line| line.contains(&format!("id=\"{field}\""))).unwrap();
         assert!(line.contains("type=\"password\"") && !line.contains("maxlength"), "{line}");

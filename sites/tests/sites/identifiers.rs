@@ -26,7 +26,7 @@ fn by(attribute: &str) -> LogonSettings {
 
 /// A realm in which alice has registered and has the number 1207.
 async fn numbered() -> World {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.employee = Some("1207".into()));
     configure_logon(&world, by("employeeID"));
@@ -66,7 +66,7 @@ async fn a_number_does_not_show_in_the_address_that_a_code_would_go_to() {
     for (attribute, typed, shown) in
         [("employeeID", "1208", None), ("mail", "zelda@sales.example", Some("z***@s***.example"))]
     {
-        let world = World::raised();
+        let world = World::new();
         enable_email(&world, NoticeRecipients { user: false, administrators: false });
         let code = EmailCodeAuthentication::default();
         let unlock = Activity::UnlockAccount(UnlockAccount::default());
@@ -81,7 +81,7 @@ async fn a_number_does_not_show_in_the_address_that_a_code_would_go_to() {
 
 #[tokio::test]
 async fn the_domain_is_chosen_from_a_list_where_there_are_several() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure_logon(&world, LogonSettings { list_domains: true, ..LogonSettings::default() });
     let mut browser = Browser::new(world.node("n1"));
@@ -113,7 +113,7 @@ async fn the_domain_is_chosen_from_a_list_where_there_are_several() {
 
 #[tokio::test]
 async fn identifier_setting_requires_attribute_and_label() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get("/admin/general").await);
     set(&mut fields, "general.logon.identifier.attribute", "employee ID");

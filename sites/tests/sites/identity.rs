@@ -1,4 +1,4 @@
-//! Equal ids in two directories are two users, before, during and after the rise to feature level 9.
+//! Equal ids in two directories are two users, also in a realm that has yet to record who owns each id.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -14,7 +14,8 @@ use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::OwnerRecord;
-use passquorum_domain::types::ids::{ConnectionId, KeyedHash, NodeId};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_sites_engine::profiles::profile_store::{self, StoredProfile};
 use passquorum_sites_engine::users::{self, UserMatch, identity};
@@ -26,15 +27,8 @@ const ALICE: &str = "EXAMPLE\\alice";
 const TWIN: &str = "OTHER\\twin";
 const DORA: &str = "OTHER\\dora";
 const ALICE_ID: u8 = 1;
+const DORA_ID: u8 = 40;
 const THIRD: ConnectionId = ConnectionId(Uuid::from_u128(0xc3));
-
-fn raise(world: &World, level: u32) {
-    for from in world.consensus.state().level().number()..level {
-        let raise =
-            Action::RaiseLevel { from: from.into(), to: (from + 1).into(), confirmed_nodes: vec![NodeId(1)] };
-        world.consensus.apply(raise).unwrap();
-    }
-}
 
 pub(crate) fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
@@ -65,10 +59,13 @@ fn connect_kind(world: &World, id: ConnectionId, alias: &str, base: &str, kind: 
     });
 }
 
+/// As the last release without owners of ids has stored it.
+fn earlier_world() -> World {
+    World::at_level(crate::fakes::config(), 8.into())
+}
+
 /// Two directories whose users reset with recovery codes. Dora is in the second.
-fn realm(level: u32) -> World {
-    let world = World::new();
-    raise(&world, level);
+fn realm(world: World) -> World {
     connect(&world, SECOND, "OTHER", "DC=other");
     configure(&world, |config| {
         let offered = [RegistrableMethod::RecoveryCodes, RegistrableMethod::App].into();
@@ -84,7 +81,7 @@ fn realm(level: u32) -> World {
     });
     let factor = Factor::RecoveryCode;
     world.set_steps(vec![Activity::AuthenticateWithFactor(FactorAuthentication { factor }), reset()]);
-    add_account(&world, "dora", 40);
+    add_account(&world, "dora", DORA_ID);
     world
 }
 
@@ -108,6 +105,21 @@ async fn register_codes(world: &World, name: &str) -> Vec<String> {
     add_codes(&mut overview(world, name, PASSWORD).await.0).await
 }
 
+/// Stores recovery codes under the id alone, as that release did.
+async fn store_codes(world: &World, id: u8) -> Vec<String> {
+    let source = realm(World::new());
+    source.second.remove("dora");
+    let mut user = source.directory.user("alice");
+    user.record.user.guid = ObjectGuid([id; 16]);
+    let subject = key(&source, &user.record.user);
+    source.directory.remove("alice");
+    source.directory.add(user);
+    let codes = register_codes(&source, ALICE).await;
+    let credential = source.consensus.state().credentials(subject).next().unwrap().clone();
+    world.consensus.apply(Action::AddCredential { subject, credential }).unwrap();
+    codes
+}
+
 async fn accepts(world: &World, name: &str, code: &str) -> bool {
     forgot(world, name).await.0.post(STEP, &[("code", code)]).await.heading() == "Choose a new password"
 }
@@ -123,7 +135,7 @@ async fn notices(world: &World) -> String {
 
 #[tokio::test]
 async fn twins_have_separate_methods() {
-    let world = realm(9);
+    let world = realm(World::new());
     add_account(&world, "twin", ALICE_ID);
     let codes = register_codes(&world, TWIN).await;
     assert!(!accepts(&world, ALICE, &codes[0]).await);
@@ -134,7 +146,7 @@ async fn twins_have_separate_methods() {
 
 #[tokio::test]
 async fn twins_of_one_name_are_not_merged() {
-    let world = realm(9);
+    let world = realm(World::new());
     add_account(&world, "alice", ALICE_ID);
     let ports = world.ports();
     let config = ports.local_config().unwrap();
@@ -143,9 +155,10 @@ async fn twins_of_one_name_are_not_merged() {
 }
 
 #[tokio::test]
-async fn neither_twin_is_served_at_level_8() {
-    let world = realm(8);
-    let codes = register_codes(&world, ALICE).await;
+async fn neither_twin_is_served_until_the_owners_are_recorded() {
+    let world = realm(earlier_world());
+    let codes = store_codes(&world, ALICE_ID).await;
+    world.raise_to(FeatureLevel::CURRENT);
     let twin = add_account(&world, "twin", ALICE_ID);
     assert!(!accepts(&world, TWIN, &codes[0]).await);
     assert!(!accepts(&world, ALICE, &codes[0]).await);
@@ -157,9 +170,10 @@ async fn neither_twin_is_served_at_level_8() {
 }
 
 #[tokio::test]
-async fn an_outage_at_level_8_stops_only_registrations_elsewhere() {
-    let world = realm(8);
-    let codes = register_codes(&world, DORA).await;
+async fn until_then_an_outage_stops_only_registrations_elsewhere() {
+    let world = realm(earlier_world());
+    let codes = store_codes(&world, DORA_ID).await;
+    world.raise_to(FeatureLevel::CURRENT);
     let twin = add_account(&world, "twin", ALICE_ID);
     world.directory.set_controller(Controller::Down);
     assert!(accepts(&world, DORA, &codes[0]).await);
@@ -172,10 +186,10 @@ async fn an_outage_at_level_8_stops_only_registrations_elsewhere() {
 
 #[tokio::test]
 async fn an_upgrade_keeps_the_methods_of_both_directories() {
-    let world = realm(8);
-    let of_alice = register_codes(&world, ALICE).await;
-    let of_dora = register_codes(&world, DORA).await;
-    raise(&world, 9);
+    let world = realm(earlier_world());
+    let of_alice = store_codes(&world, ALICE_ID).await;
+    let of_dora = store_codes(&world, DORA_ID).await;
+    world.raise_to(FeatureLevel::CURRENT);
     world.second.set_controller(Controller::Down);
     assert!(!record_owners(&world).await);
     assert!(notices(&world).await.contains("has not recorded"));
@@ -190,8 +204,8 @@ async fn an_upgrade_keeps_the_methods_of_both_directories() {
 
 #[tokio::test]
 async fn a_registration_that_the_listing_missed_is_kept() {
-    let world = realm(8);
-    raise(&world, 9);
+    let world = realm(earlier_world());
+    world.raise_to(FeatureLevel::CURRENT);
     let codes = register_codes(&world, DORA).await;
     let config = world.ports().local_config().unwrap();
     let record = OwnerRecord::Default {
@@ -204,10 +218,10 @@ async fn a_registration_that_the_listing_missed_is_kept() {
 
 #[tokio::test]
 async fn methods_of_an_unknown_owner_work_for_neither_twin() {
-    let world = realm(8);
-    let codes = register_codes(&world, ALICE).await;
+    let world = realm(earlier_world());
+    let codes = store_codes(&world, ALICE_ID).await;
     let twin = add_account(&world, "twin", ALICE_ID);
-    raise(&world, 9);
+    world.raise_to(FeatureLevel::CURRENT);
     assert!(record_owners(&world).await);
     for (name, user) in [(TWIN, twin), (ALICE, world.directory.user("alice").record.user)] {
         assert!(!accepts(&world, name, &codes[0]).await);
@@ -218,18 +232,18 @@ async fn methods_of_an_unknown_owner_work_for_neither_twin() {
 
 #[tokio::test]
 async fn an_unused_clone_costs_no_methods() {
-    let world = realm(8);
+    let world = realm(earlier_world());
     configure(&world, |config| config.policies[0].scope.truncate(1));
     add_account(&world, "twin", ALICE_ID);
-    let codes = register_codes(&world, ALICE).await;
-    raise(&world, 9);
+    let codes = store_codes(&world, ALICE_ID).await;
+    world.raise_to(FeatureLevel::CURRENT);
     assert!(record_owners(&world).await);
     assert!(accepts(&world, ALICE, &codes[0]).await);
 }
 
 #[test]
 fn a_key_depends_on_the_directory_and_not_on_the_connection() {
-    let world = realm(9);
+    let world = realm(World::new());
     let twin = add_account(&world, "twin", ALICE_ID);
     let original = key(&world, &twin);
     let moved = UserRef { connection: THIRD, ..twin };
@@ -246,9 +260,9 @@ fn a_key_depends_on_the_directory_and_not_on_the_connection() {
 
 #[tokio::test]
 async fn a_profile_copied_to_a_twin_is_not_used() {
-    let world = World::raised();
+    let world = World::new();
     connect(&world, SECOND, "OTHER", "DC=other");
-    let dora = add_account(&world, "dora", 40);
+    let dora = add_account(&world, "dora", DORA_ID);
     for name in [ALICE, DORA] {
         register(&world.node("n1"), name, PASSWORD).await;
     }
@@ -275,7 +289,7 @@ fn user_of(connection: ConnectionId) -> UserRef {
 fn nested_bases_share_users_except_in_active_directory() {
     for kind in [DirectoryKind::Openldap, DirectoryKind::ActiveDirectory] {
         for [first, second] in [[OUTER, INNER], [INNER, OUTER]] {
-            let world = World::raised();
+            let world = World::new();
             connect_kind(&world, SECOND, "FIRST", first, kind);
             let original = key(&world, &user_of(SECOND));
             connect_kind(&world, THIRD, "LATER", second, kind);
@@ -295,11 +309,10 @@ fn nested_bases_share_users_except_in_active_directory() {
 
 #[test]
 fn an_upgrade_gives_nested_bases_one_directory() {
-    let world = World::new();
-    raise(&world, 8);
+    let world = earlier_world();
     connect_kind(&world, SECOND, "EU", INNER, DirectoryKind::Openldap);
     connect_kind(&world, THIRD, "ALL", OUTER, DirectoryKind::Openldap);
-    raise(&world, 9);
+    world.raise_to(FeatureLevel::CURRENT);
     let state = world.consensus.state();
     let config = state.config().unwrap();
     assert_eq!(
@@ -310,7 +323,7 @@ fn an_upgrade_gives_nested_bases_one_directory() {
 
 #[test]
 fn a_base_above_two_directories_is_refused() {
-    let world = World::raised();
+    let world = World::new();
     connect_kind(&world, SECOND, "EU", INNER, DirectoryKind::Openldap);
     connect_kind(&world, THIRD, "US", "dc=us,dc=example,dc=org", DirectoryKind::Openldap);
     assert_ne!(key(&world, &user_of(SECOND)), key(&world, &user_of(THIRD)));
@@ -327,7 +340,7 @@ fn a_base_above_two_directories_is_refused() {
 
 #[tokio::test]
 async fn a_twin_on_another_server_of_one_root_is_not_served() {
-    let world = realm(9);
+    let world = realm(World::new());
     let twin = add_account(&world, "twin", ALICE_ID);
     let dn = |text: &str| DistinguishedName::parse(text).unwrap();
     world.directory.edit("alice", |user| user.record.dn = dn("uid=alice,ou=People,dc=other"));

@@ -179,7 +179,7 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
 
 #[tokio::test]
 async fn a_user_resets_their_password_and_gets_the_email_in_each_language() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     enable_email(&world, NoticeRecipients { user: true, administrators: false });
     let mut general = world.consensus.state().config().unwrap().general.clone();

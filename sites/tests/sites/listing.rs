@@ -16,7 +16,7 @@ use tokio::time::{Instant, sleep, timeout};
 const LISTING_TIME: Duration = Duration::from_secs(100);
 
 fn slow_world() -> World {
-    let world = World::raised();
+    let world = World::new();
     *world.directory.0.listing_delay.lock().unwrap() = Some(LISTING_TIME);
     world
 }

@@ -122,7 +122,7 @@ async fn locked_user_attempts_add_no_audit_records() {
 
 #[tokio::test]
 async fn user_who_knows_the_password_cannot_reset_answer_attempts() {
-    let world = World::raised();
+    let world = World::new();
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
     let mut browser = Browser::new(node);

@@ -106,7 +106,7 @@ async fn lookup_receives_the_client_computers_controller() {
 
 #[tokio::test]
 async fn the_logon_screen_takes_a_temporary_access_code() {
-    let world = World::raised();
+    let world = World::new();
     let passcode = Workflow::defaults(|| WorkflowId(uuid::Uuid::from_u128(900))).remove(5);
     edit_policy(&world, |policy| policy.workflows.push(passcode));
     for (entrance, entry_point) in [("/PMUser/", "/logon-old/"), ("/logon/", "/logon/")] {

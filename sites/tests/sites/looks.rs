@@ -31,7 +31,7 @@ async fn confirm(browser: &mut Browser, page: &Page) -> Page {
 
 #[tokio::test]
 async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let page = browser.get(PATH).await;
     assert!(page.html.contains("enctype=\"multipart/form-data\""), "{}", page.html);
@@ -66,7 +66,7 @@ async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
 
 #[tokio::test]
 async fn illegible_or_executable_branding_is_rejected() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
     set(&mut fields, "general.looks.accent.light", "#ffdd00");
@@ -93,7 +93,7 @@ async fn illegible_or_executable_branding_is_rejected() {
 
 #[tokio::test]
 async fn no_file_is_taken_without_the_token_of_its_browser() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let fields = fields_of(&browser.get(PATH).await);
     browser.csrf = "forged".to_owned();
@@ -103,7 +103,7 @@ async fn no_file_is_taken_without_the_token_of_its_browser() {
 
 #[tokio::test]
 async fn every_page_of_every_node_wears_them() {
-    let world = World::raised();
+    let world = World::new();
     let branding = Branding {
         product: "Key <Desk>".into(),
         logo: Some(Logo::from(SVG.as_bytes().to_vec())),
@@ -155,11 +155,7 @@ async fn large_logos_are_previewed_before_they_are_saved_and_dark_pages_get_thei
         |shade: u8| [b"\xff\xd8\xff".as_slice(), &vec![shade; Logo::MAX_BYTES - 5], b"\xff\xd9"].concat();
     let world = World::new();
     let mut browser = administrator(&world).await;
-    let fields = fields_of(&browser.get(PATH).await);
-    let early = choose(&mut browser, &fields, ("logo.jpg", &photo(1))).await;
-    assert!(early.html.contains("upgrade") && !early.html.contains("Save these changes"), "{}", early.html);
 
-    world.raise();
     for (key, shade) in [("logo", 1), ("dark_logo", 2)] {
         let fields = fields_of(&browser.get(PATH).await);
         let name = format!("general.looks.{key}");

@@ -24,7 +24,7 @@ fn reset() -> Activity {
 
 /// A realm with email but without notifications.
 fn world(proof: Activity) -> World {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![proof, reset()]);
     world

@@ -11,7 +11,6 @@ use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::{EmailParameter, EmailParameters, EmailTemplate, EmailText, NoticeRecipients};
 use passquorum_domain::policy::workflow::WorkflowKind;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::locale::email::add_task_link;
 use passquorum_sites_engine::self_service::tasks::RequestedTask;
 
@@ -93,7 +92,7 @@ async fn a_policys_text_replaces_the_realms_for_its_users() {
 }
 
 #[tokio::test]
-async fn a_policys_sender_and_logo_need_the_full_role_and_level_nine() {
+async fn a_policys_sender_and_logo_need_the_full_role() {
     let world = World::new();
     enable_email(&world, NoticeRecipients::default());
     let mut browser = administrator(&world).await;
@@ -112,13 +111,11 @@ async fn a_policys_sender_and_logo_need_the_full_role_and_level_nine() {
     assert_eq!(email.sender.as_ref().unwrap().as_str(), "it@branch.example");
     assert_eq!(email.logo.as_ref().unwrap().as_bytes(), b"\xff\xd8\xff\xd9");
     assert!(!before.forbidden_changes(&[POLICY].into(), &after).is_empty());
-    assert!(before.required_level() < FeatureLevel::NINTH);
-    assert_eq!(after.required_level(), FeatureLevel::NINTH);
 }
 
 #[tokio::test]
 async fn editing_templates_requires_an_email_server() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     assert!(browser.get(LIST).await.html.contains("No email is sent"));
     assert_eq!(browser.get(&format!("{LIST}/test/en")).await.status, StatusCode::NOT_FOUND);

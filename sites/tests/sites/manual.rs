@@ -83,23 +83,6 @@ async fn the_list_of_pages_nests_like_the_contents() {
 }
 
 #[tokio::test]
-async fn the_name_of_a_moved_page_opens_the_page_that_its_note_names() {
-    let world = realm();
-    let mut browser = reader(&world, "root", MANUAL).await;
-    let mut moved = 0;
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs")).unwrap() {
-        let path = entry.unwrap().path();
-        let text = std::fs::read_to_string(&path).unwrap_or_default();
-        let Some((_, link)) = text.split_once("\nMoved to [") else { continue };
-        let name = path.file_stem().unwrap().to_str().unwrap();
-        let page = browser.get(&format!("/admin/manual?on={name}")).await;
-        assert_eq!(page.heading(), link.split_once("](").unwrap().0, "{name}");
-        moved += 1;
-    }
-    assert!(moved > 0, "no page has the note");
-}
-
-#[tokio::test]
 async fn every_picture_and_linked_file_is_served_under_its_name() {
     let world = realm();
     let browser = reader(&world, "root", MANUAL).await;

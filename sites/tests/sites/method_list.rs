@@ -43,7 +43,6 @@ use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{ProofRequirement, Workflow};
 use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, PolicyId, WorkflowId};
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::locale::Texts;
@@ -322,9 +321,8 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
 }
 
 #[test]
-fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
+fn a_list_is_refused_if_no_user_could_pass_it() {
     let world = world(PolicyPreset::Standard);
-    assert_eq!(config(&world).required_level(), FeatureLevel::EIGHTH);
     let problem = |edit: fn(&mut ManagementPolicy)| {
         let mut policy = policy(&world);
         edit(&mut policy);

@@ -12,21 +12,12 @@ use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketState};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
 pub(crate) fn enable_email(world: &World, notices: NoticeRecipients) {
-    if world.consensus.state().level() < FeatureLevel::CURRENT {
-        world.raise();
-    }
-    configure_email(world, notices);
-}
-
-/// The same at the realm's present feature level.
-pub(crate) fn configure_email(world: &World, notices: NoticeRecipients) {
     let server = SmtpServer {
         host: "mail.example".into(),
         port: 25,

@@ -29,7 +29,7 @@ const START: &str = "/self-service/start/forgot-password";
 
 /// A realm with offline reset, in which Alice has registered.
 pub(crate) async fn world() -> World {
-    let world = World::raised();
+    let world = World::new();
     world.consensus.mirror(true);
     let mut general = world.consensus.state().config().unwrap().general.clone();
     general.offline.computers = vec![DistinguishedName::parse("CN=Laptops,DC=example,DC=com").unwrap()];

@@ -28,7 +28,7 @@ const UNUSABLE: &str = "finds the cause in the audit";
 const CLOCKS: &str = "compare the clocks";
 
 pub(crate) fn by_identity() -> (World, Arc<Played>) {
-    let world = World::raised();
+    let world = World::new();
     let issuer = Played::serving(&world);
     world.set_steps(vec![
         Activity::AuthenticateWithFactor(FactorAuthentication {

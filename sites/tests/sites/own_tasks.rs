@@ -46,7 +46,7 @@ fn workflow(kind: WorkflowKind, activities: Vec<Activity>) -> Workflow {
 
 #[tokio::test]
 async fn users_can_disable_only_optional_notifications() {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients::default());
     let offered = [NotificationEvent::Questions, NotificationEvent::Failure];
     let subscribe = Activity::SubscribeToNotifications(SubscribeToNotifications::new(offered));
@@ -83,7 +83,7 @@ async fn users_can_disable_only_optional_notifications() {
 #[tokio::test]
 async fn both_registrations_have_the_title_of_their_tile_until_renamed() {
     const TITLE: &str = "Set up password recovery";
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     assert_eq!(browser.get("/self-service/").await.html.matches(TITLE).count(), 1);
     for task in ["register", "manage-profile"] {
@@ -95,7 +95,7 @@ async fn both_registrations_have_the_title_of_their_tile_until_renamed() {
 
 #[tokio::test]
 async fn current_profile_skips_the_edit_step() {
-    let world = World::raised();
+    let world = World::new();
     let edit = Activity::EditProfile(EditProfile { only_when_out_of_date: true, hooks: None });
     let enable = Activity::EnableAccount(EnableAccount::default());
     world.set_steps(vec![password(), edit.clone(), enable]);
@@ -121,7 +121,7 @@ async fn current_profile_skips_the_edit_step() {
 
 #[tokio::test]
 async fn an_agreement_names_the_person_once_they_have_proved_who_they_are() {
-    let world = World::raised();
+    let world = World::new();
     let text = "I, #USER_DISPLAY_NAME# (#USER_ACCOUNT_NAME#), accept the <rules> of #ORGANISATION_NAME# for #WORKFLOW_NAME#.";
     let agreement = || Activity::AcceptAgreement(AcceptAgreement::new(text));
     world.set_steps(vec![
@@ -144,7 +144,7 @@ async fn an_agreement_names_the_person_once_they_have_proved_who_they_are() {
 
 #[tokio::test]
 async fn a_task_of_an_administrators_own_has_an_address_and_stands_on_the_front_page_if_it_is_to() {
-    let world = World::raised();
+    let world = World::new();
     let enable = Activity::EnableAccount(EnableAccount::default());
     change(&world, |policy| {
         policy.workflows.push(workflow(WorkflowKind::Custom, vec![password(), enable]));

@@ -42,13 +42,11 @@ async fn put_file(browser: &mut Browser, tag: &str, content: &[u8]) -> Page {
 }
 
 #[tokio::test]
-async fn a_realm_keeps_its_languages_until_an_administrator_offers_more_after_the_upgrade() {
+async fn a_realm_keeps_its_languages_until_an_administrator_offers_more() {
     let world = World::new();
     let mut root = administrator(&world).await;
     let mut user = Browser::new(world.node("n2"));
     let french = [("general.languages.offered.fr", "on")];
-    assert!(edit(&mut root, LANGUAGES, &french).await.html.contains("needs feature level 8"));
-    world.raise();
     assert_eq!(accepting(&mut user, HOME, "fr").await.headers["content-language"], "en");
     edit(&mut root, LANGUAGES, &french).await;
     assert_eq!(accepting(&mut user, HOME, "fr").await.headers["content-language"], "fr");
@@ -60,7 +58,7 @@ async fn a_realm_keeps_its_languages_until_an_administrator_offers_more_after_th
 
 #[tokio::test]
 async fn a_changed_text_is_previewed_shows_on_every_node_as_text_and_can_be_taken_back() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     let path = "/admin/languages/de/texts/home-title";
     let mut users = [world.node("n2"), world.dmz_router(Wire::to(&world))].map(Browser::new);
@@ -83,7 +81,7 @@ async fn a_changed_text_is_previewed_shows_on_every_node_as_text_and_can_be_take
 
 #[tokio::test]
 async fn a_downloaded_catalogue_comes_back_however_it_was_saved_and_only_differences_are_stored() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     edit(&mut root, LANGUAGES, &[("new-tag", "ru_BY"), ("new-name", "Русский (Беларусь)")]).await;
     let file =
@@ -109,7 +107,7 @@ async fn a_downloaded_catalogue_comes_back_however_it_was_saved_and_only_differe
 
 #[tokio::test]
 async fn two_whole_added_languages_fit_into_the_configuration() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     for (tag, like) in [("uk", "ru"), ("fa", "ar")] {
         let file = root.get(&format!("{LANGUAGES}/{like}/download")).await.html;
@@ -124,7 +122,7 @@ async fn two_whole_added_languages_fit_into_the_configuration() {
 
 #[tokio::test]
 async fn a_title_names_the_error_and_the_step() {
-    let world = World::raised();
+    let world = World::new();
     let mut user = Browser::new(world.node("n1"));
     let page = start(&mut user, "register", "alice").await;
     assert!(page.html.contains("<title>Enter your password – "), "{}", page.html);
@@ -134,7 +132,7 @@ async fn a_title_names_the_error_and_the_step() {
 
 #[tokio::test]
 async fn an_english_maintenance_notice_shows_in_every_language_until_it_is_emptied() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     let mut user = Browser::new(world.node("n2"));
     let page = root.get("/admin/languages/en/texts/maintenance-notice").await;

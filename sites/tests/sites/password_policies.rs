@@ -39,7 +39,7 @@ pub(crate) fn configure(world: &World, policies: &[Value]) {
 
 /// A realm with these policies, in which alice is a pilot and bob is not.
 fn world_with(policies: &[Value]) -> World {
-    let world = World::raised();
+    let world = World::new();
     world.directory.edit("alice", |user| user.groups.push(DistinguishedName::parse(PILOTS).unwrap()));
     configure(&world, policies);
     world
@@ -148,7 +148,7 @@ async fn users_read_the_administrators_texts_in_their_language_or_only_the_messa
 
 #[tokio::test]
 async fn only_a_page_for_a_new_password_may_run_webassembly() {
-    let world = World::raised();
+    let world = World::new();
     let may_run = |page: &Page| {
         page.headers["content-security-policy"].to_str().unwrap().contains("'wasm-unsafe-eval'")
     };

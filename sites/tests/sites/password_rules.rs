@@ -40,9 +40,9 @@ fn rules() -> Vec<PasswordRule> {
     ]
 }
 
-/// A realm at the newest level whose policy has these rules and no others.
+/// A realm whose policy has these rules and no others.
 fn world_with(rules: Vec<PasswordRule>) -> World {
-    let world = World::raised();
+    let world = World::new();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.password_rules = rules;
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
@@ -124,7 +124,7 @@ async fn without_its_list_a_node_takes_no_password_under_the_rule_and_says_so_be
 
 #[tokio::test]
 async fn the_rule_is_turned_on_only_where_there_is_a_list() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
     let mut fields = fields_of(&browser.get(&path).await);

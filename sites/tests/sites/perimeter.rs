@@ -14,9 +14,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_sites::AppError;
 use passquorum_sites_engine::audit::note::split_detail;
 use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
-use passquorum_sites_engine::self_service::{
-    SelfService, SelfServiceRequest, SelfServiceResponse, StepState,
-};
+use passquorum_sites_engine::self_service::{SelfService, SelfServiceRequest, SelfServiceResponse};
 use passquorum_sites_engine::visitor::Visitor;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -94,7 +92,7 @@ impl VoterTransport for LaterVoter {
             return Err(forbidden());
         };
         assert!(step.run.activities.is_empty(), "no activity is named to another node");
-        let StepState::Localized(page) = &mut step.step else { return Err(forbidden()) };
+        let page = &mut step.page;
         for (known, unknown) in [
             ("AuthenticateWithQuestions", "AuthenticateWithBadge"),
             ("Answer your security questions", "Hold your badge to the reader"),
@@ -113,7 +111,7 @@ fn forbidden() -> AppError {
 
 #[tokio::test]
 async fn dmz_node_renders_an_unknown_step() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("inside"));
     start(&mut browser, "forgot-password", "alice").await;
     browser.node = world.dmz_router(Arc::new(LaterVoter(Wire::to(&world))));
@@ -167,9 +165,9 @@ async fn without_a_voter_the_front_page_comes_and_every_step_says_why_it_does_no
     assert_eq!(another.get("/self-service/").await.status, StatusCode::OK);
     let pages = [
         another.get(path).await,
-        another.submit(path, &[("name", "alice")]).await,
+        another.post(path, &[("name", "alice")]).await,
         browser.get(STEP).await,
-        browser.submit(STEP, &ANSWERS).await,
+        browser.post(STEP, &ANSWERS).await,
     ];
     for page in pages {
         assert_eq!(page.status, StatusCode::SERVICE_UNAVAILABLE, "{}", page.html);

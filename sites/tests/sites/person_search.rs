@@ -28,7 +28,7 @@ fn turn_on(world: &World, max_results: u32, edit: impl Fn(&mut GeneralSettings))
 }
 
 async fn world(max_results: u32) -> World {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     turn_on(&world, max_results, |_| {});
     world
@@ -54,7 +54,7 @@ fn person(page: &Page) -> String {
 
 #[tokio::test]
 async fn there_is_none_until_somebody_turns_it_on() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     assert!(!browser.get(START).await.html.contains(SEARCH));
     assert_eq!(browser.get(SEARCH).await.status, StatusCode::NOT_FOUND);
@@ -122,7 +122,7 @@ async fn a_check_is_good_for_its_own_words_and_each_search_is_counted() {
 
 #[tokio::test]
 async fn names_are_either_hidden_or_searched() {
-    let world = World::raised();
+    let world = World::new();
     turn_on(&world, 5, |_| {});
     let config = world.consensus.state().config().unwrap().clone();
     let general = GeneralSettings { personal_data: PersonalData::Hidden, ..config.general.clone() };

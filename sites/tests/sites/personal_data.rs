@@ -85,7 +85,7 @@ async fn entered_names_are_shown_by_default() {
 
 #[tokio::test]
 async fn the_list_of_administrators_is_masked() {
-    let world = World::raised();
+    let world = World::new();
     show(&world, PersonalData::Hidden);
     let html = administrator(&world).await.get("/admin/administrators").await.html;
     assert!(html.contains("\\h****</bdi>") && !html.contains("hilda"), "{html}");
@@ -93,7 +93,7 @@ async fn the_list_of_administrators_is_masked() {
 
 #[tokio::test]
 async fn an_operator_is_hidden_and_sees_whom_they_help() {
-    let world = World::raised();
+    let world = World::new();
     show(&world, PersonalData::Hidden);
     let mut browser = Browser::new(world.node("n1"));
     sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
@@ -105,7 +105,7 @@ async fn an_operator_is_hidden_and_sees_whom_they_help() {
 
 #[tokio::test]
 async fn admin_site_configures_personal_data_masking() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get("/admin/general").await);
     set(&mut fields, "general.personal_data", "hidden");

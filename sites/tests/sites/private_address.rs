@@ -37,7 +37,7 @@ fn by_code(to: CodeAddress) -> Activity {
 
 /// A realm in which a code sent to `to` allows a reset, and *Manage my profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![by_code(to), reset()]);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();

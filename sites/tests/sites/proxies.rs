@@ -17,7 +17,7 @@ fn prefixed(world: &World) -> Router {
 
 #[tokio::test]
 async fn no_page_that_links_lead_to_names_a_path_outside_the_prefix() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
     browser.node = prefixed(&world);
@@ -59,7 +59,7 @@ async fn the_root_is_served_too_and_a_proxy_may_remove_only_the_nodes_own_prefix
 
 #[tokio::test]
 async fn a_helpdesk_server_serves_nothing_else() {
-    let world = World::raised();
+    let world = World::new();
     let monitoring = Router::new().route("/metrics", get(""));
     let mut browser =
         Browser::new(world.sites("n1", 512).router_with_monitoring(&[ServedSite::Helpdesk], monitoring));

@@ -1,4 +1,4 @@
-//! Runs and sessions that a release sealed go on in this one, before and after the feature level rises.
+//! Runs and sessions that a release sealed go on in this one, at the floor and at the current feature level.
 //! `tests/golden/README.md` describes `cookies.json`.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
@@ -18,9 +18,7 @@ use http::{Request, StatusCode};
 use passquorum_domain::policy::profile::ProfileValue;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites::PeerAddress;
 use serde::de::DeserializeOwned;
@@ -47,7 +45,7 @@ struct Released {
 }
 
 impl Released {
-    /// Each release at its own feature level, and at the newest.
+    /// Each release at the floor, and at the current feature level.
     fn all() -> impl Iterator<Item = Self> {
         Self::all_at("")
     }
@@ -59,10 +57,11 @@ impl Released {
         });
         let realms: Vec<_> = FILES.iter().filter_map(|file| file.pointer(pointer)).cloned().collect();
         assert!(!realms.is_empty(), "no release has {pointer}");
-        realms.into_iter().flat_map(|held| [Self::of(held.clone()), Self::of(held).raised()])
+        let levels = [FeatureLevel::FLOOR, FeatureLevel::CURRENT];
+        realms.into_iter().flat_map(move |held| levels.map(|level| Self::of(held.clone(), level)))
     }
 
-    fn of(held: Value) -> Self {
+    fn of(held: Value, level: FeatureLevel) -> Self {
         let world = World::new();
         let mut state = RealmState::default();
         for (key, cell) in typed::<Vec<_>>(&held["state"]) {
@@ -73,19 +72,8 @@ impl Released {
         let profile =
             typed::<Option<_>>(&held["profile"]).map(|(sealed, digest)| ProfileValue { sealed, digest });
         world.directory.edit("alice", |alice| alice.profile = profile);
+        world.raise_to(level);
         Self { world, held }
-    }
-
-    fn raised(self) -> Self {
-        for from in self.world.consensus.state().level().number()..FeatureLevel::CURRENT.number() {
-            let from = FeatureLevel::from(from);
-            let polled_nodes = vec![NodeId(1)];
-            self.world
-                .consensus
-                .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: polled_nodes })
-                .unwrap();
-        }
-        self
     }
 
     fn browser(&self, name: &str) -> Browser {

@@ -1,5 +1,5 @@
-//! Checks the API's answers against the OpenAPI document of 0.4.0, apart from fields that it does not name. Its enums are closed, so
-//! a client that was generated from it throws on a new value.
+//! Checks the API's answers against the OpenAPI document of the previous release, apart from the fields and the values of extensible enums
+//! that it does not name.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -9,23 +9,28 @@ mod openapi;
 use http::{HeaderMap, Method, StatusCode, header};
 use openapi::{BreakingChanges, Sender, entries, expand, matches_path};
 use serde_json::{Value, json};
-use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::{LazyLock, Mutex};
 
-/// Begins a line of `corrected.txt` that names an answer which the release gave and its document lacks.
-const CORRECTED: &str = "0e2f6011/openapi.yaml lacks: ";
-
-static RELEASED: LazyLock<Document> = LazyLock::new(|| Document::read(&golden("0e2f6011/openapi.yaml")));
+static RELEASED: LazyLock<Document> = LazyLock::new(|| {
+    let mut document =
+        Document::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/66eb5fee/openapi.yaml"));
+    open_enums(&mut document.root);
+    document
+});
 static PRESENT: LazyLock<Document> = LazyLock::new(|| Document::read(&openapi::present_path()));
 
-thread_local! {
-    static USES_SOMETHING_NEW: Cell<bool> = const { Cell::new(false) };
-}
-
-fn golden(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden").join(file)
+/// Lets each extensible enum take any value.
+fn open_enums(part: &mut Value) {
+    match part {
+        Value::Array(items) => items.iter_mut().for_each(open_enums),
+        Value::Object(fields) => {
+            fields.remove("x-extensible-enum");
+            fields.values_mut().for_each(open_enums);
+        }
+        _ => {}
+    }
 }
 
 struct Document {
@@ -89,12 +94,7 @@ fn schema_of(value: &Value) -> Value {
     Value::from_iter([("type", kind.into()), (key, inner), ("required", required)])
 }
 
-/// Declares that this test's realm uses something that 0.4.0 lacks. Its answers must then fit the present document instead.
-pub(crate) fn use_something_new() {
-    USES_SOMETHING_NEW.set(true);
-}
-
-/// Asserts that an answer in JSON fits the document.
+/// Asserts that an answer in JSON fits both documents.
 pub(crate) fn check(method: &Method, path: &str, status: StatusCode, headers: &HeaderMap, body: &[u8]) {
     let media_type = headers.get(header::CONTENT_TYPE).map_or("", |value| value.to_str().unwrap());
     if !path.starts_with("/api/") || !media_type.ends_with("json") {
@@ -102,25 +102,17 @@ pub(crate) fn check(method: &Method, path: &str, status: StatusCode, headers: &H
     }
     let find_faults =
         |document: &Document| document.find_faults(method, path, status.as_u16(), media_type, body);
-    if !USES_SOMETHING_NEW.get() {
-        let mut faults = find_faults(&RELEASED);
-        if faults.is_empty() {
-            return;
-        }
-        let corrected = std::fs::read_to_string(golden("corrected.txt")).unwrap();
-        faults.retain(|fault| !corrected.lines().any(|line| line.strip_prefix(CORRECTED) == Some(fault)));
-        assert!(
-            faults.is_empty(),
-            "A client of 0.4.0 cannot read this answer. Put a new fact into a new field. If the test's realm uses something that \
-             0.4.0 lacks, call released_api::use_something_new. {faults:#?}"
-        );
-    }
+    let faults = find_faults(&RELEASED);
+    assert!(
+        faults.is_empty(),
+        "A client of the previous release cannot read this answer. Put a new fact into a new field. {faults:#?}"
+    );
     let faults = find_faults(&PRESENT);
     assert!(faults.is_empty(), "openapi.yaml does not allow this answer: {faults:#?}");
 }
 
 #[test]
-fn a_new_value_or_type_and_a_missing_field_are_faults_and_a_new_field_is_none() {
+fn a_new_type_and_a_missing_field_are_faults_and_a_new_field_or_value_is_none() {
     let faults = |path: &str, status, body: Value| {
         RELEASED.find_faults(&Method::GET, path, status, "application/json", body.to_string().as_bytes())
     };
@@ -129,7 +121,6 @@ fn a_new_value_or_type_and_a_missing_field_are_faults_and_a_new_field_is_none() 
         faults("/api/v1/reports", 200, json!({ "reports": [report], "actions": [], "later": [] })),
         [
             "GET /api/v1/reports 200.reports[].has_actions: is required",
-            "GET /api/v1/reports 200.reports[].name: the value \"later\" is new",
             "GET /api/v1/reports 200.reports[].title: may not be null",
         ]
     );
@@ -137,14 +128,14 @@ fn a_new_value_or_type_and_a_missing_field_are_faults_and_a_new_field_is_none() 
         faults("/api/v1/reports", 202, json!({})),
         ["GET /api/v1/reports 202: application/json is new"]
     );
-    let config = json!({ "policies": [{ "password_rules": [{ "Later": {} }] }] });
-    assert!(faults("/api/v1/config", 200, config).iter().any(|fault| fault.ends_with(".Later: is new")));
 }
 
 #[test]
 #[should_panic(expected = "openapi.yaml does not allow this answer")]
-fn the_answers_of_a_realm_that_uses_something_new_must_fit_the_present_document() {
-    use_something_new();
+fn a_new_value_must_be_in_the_present_document() {
+    let report =
+        json!({ "name": "later", "title": "", "about": "", "has_period": true, "has_actions": true });
+    let body = json!({ "reports": [report], "actions": [] }).to_string();
     let headers = HeaderMap::from_iter([(header::CONTENT_TYPE, "application/json".parse().unwrap())]);
-    check(&Method::GET, "/api/v1/reports", StatusCode::OK, &headers, b"{}");
+    check(&Method::GET, "/api/v1/reports", StatusCode::OK, &headers, body.as_bytes());
 }

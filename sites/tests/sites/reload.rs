@@ -15,7 +15,7 @@ const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct
 
 /// A realm where alice has questions.
 async fn world() -> World {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world
 }
@@ -93,7 +93,7 @@ async fn a_button_that_is_pressed_twice_makes_one_attempt_at_whichever_nodes() {
 
 #[tokio::test]
 async fn nonsecret_input_survives_the_redirect() {
-    let world = World::raised();
+    let world = World::new();
     for node in nodes(&world) {
         let mut browser = Browser::new(node);
         start(&mut browser, "register", "alice").await;
@@ -116,7 +116,7 @@ async fn nonsecret_input_survives_the_redirect() {
 
 #[tokio::test]
 async fn input_exceeding_the_cookie_skips_the_redirect() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "register", "alice").await;
     browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
@@ -193,7 +193,7 @@ async fn a_tab_whose_task_gave_way_to_another_tabs_says_so_and_takes_nothing() {
 
 #[tokio::test]
 async fn staff_sign_in_error_page_can_be_reloaded() {
-    let world = World::raised();
+    let world = World::new();
     for (site, name) in [("admin", "root"), ("helpdesk", "hilda")] {
         let mut browser = Browser::new(world.node("n1"));
         let sent = sign_in(&mut browser, site, name, "Wrong-Pass-1").await;
@@ -217,21 +217,8 @@ async fn staff_sign_in_error_page_can_be_reloaded() {
 }
 
 #[tokio::test]
-async fn forms_do_not_redirect_until_the_upgrade_finishes() {
-    let world = World::new();
-    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    let mut browser = Browser::new(world.node("n1"));
-    start(&mut browser, "forgot-password", "alice").await;
-    let before = browser.step.clone();
-    let sent = browser.submit(STEP, &WRONG).await;
-    assert_eq!(sent.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(sent.html.contains("You have 4 attempts left."), "{}", sent.html);
-    assert_eq!(browser.step, before, "any node takes it");
-}
-
-#[tokio::test]
 async fn a_password_manager_finds_the_page_that_changes_a_password() {
-    let world = World::raised();
+    let world = World::new();
     const KNOWN: &str = "/.well-known/change-password";
     for node in nodes(&world) {
         let mut browser = Browser::new(node);

@@ -25,7 +25,7 @@ const SHOW: &str = "/admin/reports/show";
 
 #[tokio::test]
 async fn the_report_follows_a_registration_and_a_changed_scope() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     assert!(column(&mut root, "must-register", 0).await.concat().contains("alice"));
     world.clock.forward(Span::minutes(1));
@@ -44,7 +44,7 @@ async fn the_report_follows_a_registration_and_a_changed_scope() {
 
 #[tokio::test]
 async fn totals_count_the_successful_resets_of_all_pages() {
-    let world = World::raised();
+    let world = World::new();
     let own = reset_at(&world, world.clock.now(), "");
     let operator = world.vault.keyed_hash(KeyPurpose::Subject, &[2; 16]).unwrap();
     let mut entries = vec![own.clone(); 201];
@@ -64,7 +64,7 @@ async fn totals_count_the_successful_resets_of_all_pages() {
 #[tokio::test]
 async fn a_disabled_account_need_not_register() {
     for is_disabled in [false, true] {
-        let world = World::raised();
+        let world = World::new();
         world.directory.edit("bob", |user| user.record.status.disabled = is_disabled);
         let names = column(&mut administrator(&world).await, "must-register", 0).await;
         assert_eq!(names.iter().any(|name| name.ends_with("bob")), !is_disabled, "{names:?}");
@@ -73,7 +73,7 @@ async fn a_disabled_account_need_not_register() {
 
 /// Alice resets her password. Bob locks himself out, and Hilda unlocks him.
 pub(crate) async fn busy_day() -> World {
-    let world = World::raised();
+    let world = World::new();
     let sales = DistinguishedName::parse("CN=Burns\\, Bob,OU=North,OU=Sales,DC=example,DC=com").unwrap();
     world.directory.edit("bob", |user| user.record.dn = sales);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
@@ -170,7 +170,7 @@ async fn each_report_names_the_users_that_it_is_about() {
 
 #[tokio::test]
 async fn wrong_passwords_at_the_sign_in_of_staff_have_the_name_of_their_account() {
-    let world = World::raised();
+    let world = World::new();
     for (site, name) in [("helpdesk", "hilda"), ("admin", "nobody")] {
         crate::staff::sign_in(&mut Browser::new(world.node("n1")), site, name, "Wrong-Secret-1").await;
     }
@@ -211,7 +211,7 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
 
 #[tokio::test]
 async fn days_are_those_of_the_realms_clock_and_a_long_history_is_read_to_its_end() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, |general| general.daily_tasks = "03:00+02:00".parse().unwrap());
     let at = |text| utc::parse(text).unwrap();
     let mut older = vec![
@@ -247,7 +247,7 @@ async fn a_user_who_has_left_keeps_a_name_in_the_history_and_is_no_longer_listed
 
 #[tokio::test]
 async fn a_domain_that_no_policy_names_any_more_has_no_users_and_one_that_was_missed_is_named() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     assert_eq!(column(&mut root, "served-users", 0).await.len(), 5);
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
@@ -273,7 +273,7 @@ async fn names_are_masked_and_notes_left_out_as_the_realm_says() {
 
 #[tokio::test]
 async fn a_history_that_fails_is_named_and_shows_no_empty_report() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     world.history.is_down.store(true, std::sync::atomic::Ordering::SeqCst);
     let page = root.get(&format!("{SHOW}?report=must-register")).await;
@@ -311,7 +311,7 @@ async fn auditors_get_resets_alone_one_action_each_users_methods_and_the_whole_a
 
 #[tokio::test]
 async fn a_date_that_is_given_alone_has_thirty_days_beside_it() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     for (query, period) in [
         ("user-actions&to=2001-01-30", "1 Jan 2001 to 30 Jan 2001"),

@@ -17,7 +17,7 @@ async fn a_profile_that_is_put_back_is_as_none_until_the_person_registers_anew()
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
     let first = world.directory.user("alice").profile.unwrap();
-    assert!(first.digest.is_some(), "at this level it says what it was made under");
+    assert!(first.digest.is_some(), "it says what it was made under");
     let passes = async || {
         let mut browser = Browser::new(node.clone());
         start(&mut browser, "forgot-password", "alice").await;

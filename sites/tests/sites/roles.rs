@@ -47,7 +47,7 @@ pub(crate) fn give(world: &World, name: &str, role: AdminRole) {
 
 /// A realm with two policies where Alice may read, Bob is an auditor, Hilda is a responder and Olga has the first policy.
 pub(crate) fn realm() -> World {
-    let world = World::raised();
+    let world = World::new();
     let mut other = config(&world).policy(POLICY).unwrap().clone();
     (other.id, other.name) = (OTHER, "Board".to_owned());
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(other)));

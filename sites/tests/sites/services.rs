@@ -34,7 +34,7 @@ const SECOND: &str = "second.example.test:1812";
 
 /// A realm whose *Forgot my password* asks for this factor. Only alice has a number, which the fake directory holds in `mail`.
 fn world(factor: &str) -> (World, Arc<Played>) {
-    let world = World::raised();
+    let world = World::new();
     let played = play(&world);
     world.directory.edit("alice", |user| user.record.email = Some(NUMBER.into()));
     world.set_steps(vec![proof(factor), reset()]);

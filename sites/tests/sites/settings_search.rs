@@ -5,7 +5,7 @@ use crate::staff::administrator;
 
 #[tokio::test]
 async fn setting_is_found_by_name_or_description() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
@@ -38,7 +38,7 @@ async fn setting_is_found_by_name_or_description() {
 
 #[tokio::test]
 async fn a_setting_of_every_workflow_is_one_result() {
-    let world = World::raised();
+    let world = World::new();
     let html = administrator(&world).await.get("/admin/search?q=description+workflow").await.html;
     assert_eq!(html.matches("#f-description\">Description</a>").count(), 1, "{html}");
     assert!(html.contains("#f-description\">Workflow Unlock my account of"), "{html}");
@@ -46,7 +46,7 @@ async fn a_setting_of_every_workflow_is_one_result() {
 
 #[tokio::test]
 async fn search_ignores_values_and_escapes_the_query() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/search?q=Example+Works").await;
     assert!(page.html.contains("No setting contains “Example Works”."), "{}", page.html);
@@ -59,7 +59,7 @@ async fn search_ignores_values_and_escapes_the_query() {
 
 #[tokio::test]
 async fn the_words_that_people_use_find_the_right_setting_first() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
@@ -104,7 +104,7 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
 
 #[tokio::test]
 async fn the_menu_leads_to_the_people_who_are_administrators() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     assert!(browser.get("/admin/tokens").await.html.contains("href=\"/admin/administrators\""));
     let html = browser.get("/admin/administrators").await.html;

@@ -20,12 +20,6 @@ use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection}
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const ADMINS: &str = "CN=PQ Admins,DC=example,DC=com";
 
-fn realm(config: RealmConfig) -> World {
-    let world = World::with(config);
-    world.raise();
-    world
-}
-
 fn present(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
 }
@@ -53,7 +47,7 @@ pub(crate) async fn admitted(world: &World) -> (Browser, Page) {
 
 #[tokio::test]
 async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_ous() {
-    let world = realm(RealmConfig { administrators: Vec::new(), ..config() });
+    let world = World::with(RealmConfig { administrators: Vec::new(), ..config() });
     let (mut browser, _) = admitted(&world).await;
     let mut outsider = Browser::new(world.node("n2"));
     outsider.get("/self-service/start/register").await;
@@ -69,7 +63,7 @@ async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_
 
 #[tokio::test]
 async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let first = link(&world).await;
     let mut outsider = Browser::new(world.node("n2"));
     assert!(outsider.get("/admin/").await.html.contains("This service is not set up yet"));
@@ -118,7 +112,7 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
 
 #[tokio::test]
 async fn a_new_link_withdraws_an_unused_older_one() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let older = link(&world).await;
     let newer = link(&world).await;
     let mut browser = Browser::new(world.node("n2"));
@@ -128,7 +122,7 @@ async fn a_new_link_withdraws_an_unused_older_one() {
 
 #[tokio::test]
 async fn a_link_is_used_up_even_if_its_form_changes_nothing() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let first = link(&world).await;
     admitted(&world).await;
     assert_eq!(Browser::new(world.node("n1")).get(&first).await.status, StatusCode::NOT_FOUND);
@@ -136,7 +130,7 @@ async fn a_link_is_used_up_even_if_its_form_changes_nothing() {
 
 #[tokio::test]
 async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let (mut browser, _) = admitted(&world).await;
     assert!(
         browser.get("/admin/setup?step=Administrators").await.html.contains("Find your domain"),
@@ -167,7 +161,7 @@ async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
 #[tokio::test]
 async fn the_set_up_warns_of_other_data_in_the_profile_attribute() {
     for (attribute, is_reported) in [("comment", true), ("info", false)] {
-        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
         world.directory.add(FakeUser { foreign_in: Some(attribute.into()), ..world.directory.user("alice") });
         let (mut browser, _) = admitted(&world).await;
         let page = browser.get(SETUP_PATH).await;
@@ -178,7 +172,7 @@ async fn the_set_up_warns_of_other_data_in_the_profile_attribute() {
 
 #[tokio::test]
 async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_over() {
-    let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+    let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     let (mut browser, _) = admitted(&world).await;
     let page = browser.get(SETUP_PATH).await;
     assert!(page.html.contains("is reachable and accepts the service account"), "{}", page.html);
@@ -235,7 +229,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
 
 #[tokio::test]
 async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_of_the_node() {
-    let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+    let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     let (mut browser, _) = admitted(&world).await;
     let page = browser.get(SETUP_PATH).await;
     fill(&mut browser, &page, &[("groups", STAFF)]).await;
@@ -253,7 +247,7 @@ async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_
 
 #[tokio::test]
 async fn the_last_step_says_how_far_the_test_user_has_come() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = crate::staff::administrator(&world).await;
     root.get("/admin/setup/finish").await;
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
@@ -280,7 +274,7 @@ fn saved_domain(world: &World) -> Option<LdapsSettings> {
 
 #[tokio::test]
 async fn a_name_finds_the_domain_and_no_password_is_tried_before_the_fingerprint_is_confirmed() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let (mut browser, page) = admitted(&world).await;
     let page = fill(&mut browser, &page, &[("domain", "crop.example")]).await;
     assert!(page.html.contains("port 636") && page.html.contains("value=\"crop.example\""), "{}", page.html);
@@ -312,7 +306,7 @@ async fn the_alias_is_the_netbios_name_unless_one_is_entered() {
     for (base, entered, saved) in
         [(known, None, "HEADOFFICE"), (known, Some("EXAMPLE"), "EXAMPLE"), (unknown, None, "CORP")]
     {
-        let world = realm(RealmConfig::empty());
+        let world = World::with(RealmConfig::empty());
         let (mut browser, page) = admitted(&world).await;
         let page = fill(&mut browser, &page, &[("domain", "corp.example")]).await;
         let mut fields = vec![
@@ -334,7 +328,7 @@ async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_pre
     let ca = passquorum_text::CertificateFile::parse(include_bytes!("authorities/one.pem")).unwrap();
     let file = ("ca_file", "ca.cer", ca.der[0].as_slice());
     for (is_early, server) in [(true, "dns://corp.example"), (false, "ldaps://dc1.corp.example")] {
-        let world = realm(RealmConfig::empty());
+        let world = World::with(RealmConfig::empty());
         let (mut browser, page) = admitted(&world).await;
         let mut fields = fields_of(&page);
         set(&mut fields, "domain", "corp.example");
@@ -353,7 +347,7 @@ async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_pre
 
 #[tokio::test]
 async fn the_set_up_detects_openldap_and_keeps_starttls() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let (mut browser, page) = admitted(&world).await;
     let page = fill(&mut browser, &page, &[("domain", "ldap://ldap.corp.example:1389")]).await;
     assert!(!page.html.contains("Get-ChildItem") && !page.html.contains("dns://"), "{}", page.html);
@@ -369,8 +363,7 @@ async fn the_set_up_detects_openldap_and_keeps_starttls() {
 #[tokio::test]
 async fn the_set_up_browser_needs_a_passcode_after_a_loss_of_trust() {
     for objects in [false, true] {
-        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
-        crate::helpdesk_tasks::levels::raise_to(&world, 10);
+        let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
         let (mut browser, _) = admitted(&world).await;
         let page = browser.get(SETUP_PATH).await;
         fill(&mut browser, &page, &[("groups", STAFF)]).await;
@@ -397,7 +390,7 @@ async fn the_rights_page_says_how_far_the_script_reaches() {
         (("groups", STAFF), "To narrow that, go back and choose only OUs"),
         (("ous", "OU=Users,DC=example,DC=com"), "only in the OUs that you chose"),
     ] {
-        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
         let (mut browser, _) = admitted(&world).await;
         let page = browser.get(SETUP_PATH).await;
         let page = fill(&mut browser, &page, &[users]).await;

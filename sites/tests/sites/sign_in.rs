@@ -103,7 +103,7 @@ async fn access_account_cannot_sign_in() {
     }
     // Attempts on the access account count like those on an unknown name, and never reach the domain.
     for _ in 0..3 {
-        sign_in(&world, Site::Helpdesk, "root", "wrong").await.unwrap_err();
+        sign_in(&world, Site::Admin, "root", "wrong").await.unwrap_err();
     }
     let error = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
     assert_eq!(error.code, ErrorCode::Locked);
@@ -123,14 +123,14 @@ async fn logon_restriction_counts_as_a_wrong_password() {
 }
 
 #[tokio::test]
-async fn five_wrong_passwords_lock_both_sites_for_staff_against_the_right_one_and_not_self_service() {
+async fn five_wrong_passwords_lock_each_site_for_staff_against_the_right_one_and_not_self_service() {
     let world = World::new();
     for name in ["root", "zelda"] {
-        for site in [Site::Admin, Site::Helpdesk, Site::Admin, Site::Helpdesk, Site::Admin] {
-            let error = sign_in(&world, site, name, "wrong").await.unwrap_err();
-            assert_eq!(error.code, ErrorCode::WrongCredentials);
-        }
         for site in [Site::Admin, Site::Helpdesk] {
+            for _ in 0..5 {
+                let error = sign_in(&world, site, name, "wrong").await.unwrap_err();
+                assert_eq!(error.code, ErrorCode::WrongCredentials);
+            }
             let error = sign_in(&world, site, name, "Rita-0ld-Secret").await.unwrap_err();
             assert_eq!(error.code, ErrorCode::Locked);
             assert!(error.until.is_some());
@@ -145,7 +145,7 @@ async fn five_wrong_passwords_lock_both_sites_for_staff_against_the_right_one_an
 
 #[tokio::test]
 async fn staff_at_the_wrong_site_lose_no_attempt() {
-    let world = World::raised();
+    let world = World::new();
     for (own, site, name, password, expected) in [
         (Site::Admin, Site::Helpdesk, "root", "Rita-0ld-Secret", "You have a role on the Admin site"),
         (Site::Helpdesk, Site::Admin, "hilda", "Hilda-0ld-Secret", "You have a role on the Helpdesk site"),
@@ -186,7 +186,7 @@ async fn self_service_lockout_does_not_block_the_admin_site() {
 
 #[tokio::test]
 async fn without_any_policy_five_wrong_passwords_lock_too() {
-    let world = World::raised();
+    let world = World::new();
     let mut config = (**world.consensus.state().config().unwrap()).clone();
     config.policies.clear();
     world.consensus.configure(ConfigChange::Replace(Box::new(config)));

@@ -54,7 +54,6 @@ struct Visit {
 impl Visit {
     async fn invited() -> Self {
         let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
-        world.raise();
         let link = setup::issue_link(&world.ports(), Actor::Realm).await.unwrap();
         let mut browser = Browser::new(world.node("n1"));
         let page = browser.get(&link[link.find(setup::SETUP_PATH).unwrap()..]).await.html;
@@ -62,7 +61,7 @@ impl Visit {
     }
 
     async fn signed_in(path: &str, name: &str, password: &str) -> Self {
-        let mut browser = Browser::new(World::raised().node("n1"));
+        let mut browser = Browser::new(World::new().node("n1"));
         browser.get(path).await;
         browser.submit(path, &[("name", name), ("password", password)]).await;
         Self { browser, page: String::new(), read: Vec::new() }

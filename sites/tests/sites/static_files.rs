@@ -79,7 +79,7 @@ async fn first_visit(node: &Router, urls: &BTreeSet<String>) -> usize {
 
 #[tokio::test]
 async fn the_password_page_is_usable_after_30_kb_and_complete_after_300_and_its_files_are_loaded_once() {
-    let (browser, page) = open_reset_form(&World::raised(), "alice").await;
+    let (browser, page) = open_reset_form(&World::new(), "alice").await;
     let named = page.html.split('"').filter(|value| value.starts_with("/static/"));
     let named: BTreeSet<String> = named.map(str::to_owned).collect();
     let mut later = BTreeSet::new();
@@ -199,7 +199,7 @@ async fn a_client_gets_the_coding_that_it_prefers_and_none_that_it_refuses() {
 
 #[tokio::test]
 async fn pages_and_the_api_are_never_compressed() {
-    let (mut browser, _) = open_reset_form(&World::raised(), "alice").await;
+    let (mut browser, _) = open_reset_form(&World::new(), "alice").await;
     for path in [STEP, "/admin/sign-in", "/helpdesk/sign-in", "/api/v1/status"] {
         let request = browser.request("GET", path).header(ACCEPT_ENCODING, CHROMIUM);
         let page = browser.send(request.body(Body::empty()).unwrap()).await;

@@ -21,7 +21,7 @@ fn german(text: &str) -> Translations {
 
 /// A realm with German translations of its questions and other texts.
 fn world() -> World {
-    let world = World::raised();
+    let world = World::new();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     let texts = ["Geburtsort?", "Erste Schule?", "Erstes Haustier?", "Erster Film?"];
     for (question, text) in policy.qa.questions.iter_mut().zip(texts) {
@@ -106,7 +106,7 @@ async fn an_unknown_name_gets_language_independent_questions() {
 
 #[tokio::test]
 async fn administrators_write_questions_and_workflows_in_every_language_of_the_pages() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let policy = format!("/admin/policies/{POLICY}");
     let first = || world.consensus.state().config().unwrap().policies[0].qa.questions[0].clone();

@@ -41,7 +41,7 @@ fn strict(connection: ConnectionId) -> ManagementPolicy {
 
 /// Two connections, of which the second also sees these users. The second connection's policy comes first.
 fn world(also: &[&str]) -> World {
-    let world = World::raised();
+    let world = World::new();
     let second = DomainConnection {
         id: SECOND,
         alias: "OTHER".into(),
@@ -223,7 +223,7 @@ async fn user_in_two_connections_is_counted_once() {
 
 /// A realm with an LDAPS connection that two policies use.
 fn shared() -> World {
-    let world = World::raised();
+    let world = World::new();
     let mut connection = world.consensus.state().config().unwrap().connections[0].clone();
     let sealed = world.vault.seal(KeyPurpose::ServiceAccount, CONNECTION.0.as_bytes(), b"Svc-0ld-Secret");
     connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {

@@ -41,7 +41,7 @@ async fn add(browser: &mut Browser, name: &str) {
 
 #[tokio::test]
 async fn webhook_is_added_shown_edited_and_removed() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
     set(&mut fields, "general.webhooks[new].name", "SIEM");
@@ -116,7 +116,7 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
 
 #[tokio::test]
 async fn input_stays_with_its_webhook_during_concurrent_edits() {
-    let world = World::raised();
+    let world = World::new();
     let mut one = administrator(&world).await;
     let mut other = administrator(&world).await;
     for name in ["First", "Second"] {
@@ -141,7 +141,7 @@ async fn input_stays_with_its_webhook_during_concurrent_edits() {
 
 #[tokio::test]
 async fn a_syslog_receiver_needs_no_secret_and_gets_cef_by_default() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
     let typed =
@@ -157,7 +157,7 @@ async fn a_syslog_receiver_needs_no_secret_and_gets_cef_by_default() {
 
 #[tokio::test]
 async fn a_secret_that_the_page_made_is_shown_once_and_signs_for_the_new_webhook() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("{PATH}?secret=true");
     assert!(browser.get(PATH).await.html.contains(&path));
@@ -177,7 +177,7 @@ async fn a_secret_that_the_page_made_is_shown_once_and_signs_for_the_new_webhook
 
 #[tokio::test(start_paused = true)]
 async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_not_its_result() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     for name in ["First", "Second"] {
         add(&mut browser, name).await;

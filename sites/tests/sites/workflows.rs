@@ -10,6 +10,7 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult, TicketState};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{QuestionId, Revision, WorkflowId};
 use passquorum_domain::types::time::Span;
 use std::collections::BTreeSet;
@@ -143,10 +144,10 @@ async fn a_running_task_keeps_the_steps_it_began_with_by_their_revision() {
 
 #[tokio::test]
 async fn running_task_survives_a_feature_level_increase() {
-    let world = World::new();
+    let world = World::at_level(crate::fakes::config(), FeatureLevel::FLOOR);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
-    world.raise();
+    world.raise_to(FeatureLevel::CURRENT);
     browser.post(STEP, &ANSWERS).await;
     assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
 }
@@ -249,7 +250,7 @@ pub(crate) async fn helpdesk_browser(world: &World) -> Browser {
 
 #[tokio::test]
 async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
-    let world = World::raised();
+    let world = World::new();
     let mut helpdesk = helpdesk_browser(&world).await;
     let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(!page.html.contains("/helpdesk/passcode"), "no task takes one yet");
@@ -315,7 +316,7 @@ async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers(
             "Your security questions have been saved",
         ),
     ] {
-        let world = World::raised();
+        let world = World::new();
         with_passcodes(&world);
         world.set_steps(proofs.into_iter().chain([reset()]).collect());
         let (_, passcode) = assign(&mut helpdesk_browser(&world).await, "24").await;
@@ -333,7 +334,7 @@ async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers(
 
 #[tokio::test]
 async fn passcode_is_refused_for_staff_or_without_a_workflow() {
-    let world = World::raised();
+    let world = World::new();
     let mut helpdesk = helpdesk_browser(&world).await;
     let assign = |name: &'static str, guid: String| {
         [("name", name.to_owned()), ("guid", guid), ("length", "10".to_owned()), ("hours", "1".to_owned())]
@@ -408,7 +409,7 @@ async fn error_after_a_change_never_claims_no_changes() {
 
 #[tokio::test]
 async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
-    let world = World::raised();
+    let world = World::new();
     with_passcodes(&world);
     let mut helpdesk = helpdesk_browser(&world).await;
     for hours in ["0", "169", "x"] {
@@ -445,7 +446,7 @@ async fn restarted_run_gets_the_same_questions() {
 
 #[tokio::test]
 async fn a_realm_that_was_restored_gives_no_number_out_twice() {
-    let world = World::raised();
+    let world = World::new();
     let before = world.consensus.state().config().unwrap().revision;
     world.consensus.begin_epoch(1_800_000_000);
     assert_eq!(world.consensus.state().config().unwrap().revision, before);

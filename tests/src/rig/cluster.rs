@@ -100,6 +100,9 @@ pub fn binary() -> Result<PathBuf, RigError> {
     })
 }
 
+/// The feature level of the previous release.
+pub const PREVIOUS_LEVEL: u64 = 11;
+
 /// The binary of the previous release, as `ops/previous-release.sh` builds it.
 ///
 /// # Errors

@@ -49,26 +49,19 @@ impl HaProxy {
         Self::with_names(dir, address, nodes, None, node_authority).await
     }
 
-    /// As [`Self::as_shipped`], but each node's certificate must name its id, as in earlier releases.
+    /// As [`Self::as_shipped`], but the nodes' certificates must have these names.
     ///
     /// # Errors
     /// [`RigError::Failed`] with the script's output.
-    pub async fn start(
+    pub async fn expecting(
         dir: &Path,
         port: u16,
-        nodes: &[(u64, String); 3],
+        nodes: &[String; 3],
+        names: [&str; 3],
         node_authority: &Path,
     ) -> Result<Self, RigError> {
-        let addresses = nodes.each_ref().map(|(_, address)| address.clone());
-        let names = nodes.each_ref().map(|(id, _)| format!("node-{id}.passquorum"));
-        Self::with_names(
-            dir,
-            (Ipv4Addr::LOCALHOST, port).into(),
-            &addresses,
-            Some(names.join(" ")),
-            node_authority,
-        )
-        .await
+        let address = (Ipv4Addr::LOCALHOST, port).into();
+        Self::with_names(dir, address, nodes, Some(names.join(" ")), node_authority).await
     }
 
     async fn with_names(

@@ -158,7 +158,7 @@ impl Realm {
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
     pub async fn restore(&mut self, slot: u64, file: &str, passphrase_file: &str) -> Result<(), RigError> {
-        let mut arguments = vec!["restore", file, "--passphrase-file", passphrase_file];
+        let mut arguments = vec!["backup", "restore", file, "--passphrase-file", passphrase_file];
         let own = own(slot, self.first_port);
         arguments.extend(own.iter().map(String::as_str));
         passquorum(&self.dir, slot, &arguments, None).await?;
@@ -367,7 +367,7 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     let arguments = [
         "connection",
         "set",
-        "--alias",
+        "--domain",
         ALIAS,
         "--server",
         &url,
@@ -375,7 +375,7 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
         samba::BASE,
         "--authorities",
         &authority,
-        "--bind-name",
+        "--account",
         &bind_name,
         "--json",
     ];
@@ -389,7 +389,7 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     passquorum(dir, 1, &["config", "import", &path], None).await?;
     for (site, group) in [("admin", "SSPR-Admins"), ("helpdesk", "SSPR-Helpdesk")] {
         let group = format!("CN={group},OU=Svc,{}", samba::BASE);
-        passquorum(dir, 1, &["access", "set", "--site", site, "--alias", ALIAS, "--group", &group], None)
+        passquorum(dir, 1, &["access", "set", "--site", site, "--domain", ALIAS, "--group", &group], None)
             .await?;
     }
     Ok(())

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 const ANSWERS: [&str; 2] = ["Planted-Sycamore-Street", "Planted-Bartholomew"];
 const CHANGED: &str = "Planted-Service-Passw0rd-2";
-const SET: [&str; 4] = ["directory", "set-account", "--alias", "CORP"];
+const SET: [&str; 4] = ["directory", "set-account", "--domain", "CORP"];
 
 #[tokio::test]
 async fn an_access_account_changes_in_one_step_once_the_domain_takes_it() {

@@ -86,11 +86,11 @@ async fn run_examples(language: &str, shell: &str) {
     wait::until("the link came", Duration::from_secs(180), link).await.unwrap();
 
     printed(run(offboarding).await, true);
-    let withdrawal = world.realm.passquorum(1, &["methods", "withdraw-passcode", "newhire"]).await;
+    let withdrawal = world.realm.passquorum(1, &["user", "withdraw-passcode", "newhire"]).await;
     assert!(withdrawal.unwrap_err().to_string().contains("has no temporary access code"));
     assert!(printed(run(&offboarding.replace("newhire", "mistyped")).await, false).contains("PQ-NOT-FOUND"));
     let group = format!("CN=Mistyped,{BASE}");
-    let by_group = ["profiles", "unregister", "--alias", "CORP", "--group", &group, "--yes"];
+    let by_group = ["user", "unregister", "--domain", "CORP", "--group", &group, "--yes"];
     assert!(
         world
             .realm
@@ -105,7 +105,7 @@ async fn run_examples(language: &str, shell: &str) {
     assert!((8..30).contains(&code.trim().len()), "{code}");
     printed(run(passcode).await, false);
     let records = || async {
-        let report = world.realm.passquorum(1, &["reports", "show", "audit", "--words", "INC-4711"]).await;
+        let report = world.realm.passquorum(1, &["report", "show", "audit", "--words", "INC-4711"]).await;
         report.ok().filter(|rows| rows.contains("ticket INC-4711"))
     };
     wait::until("the audit log finds the ticket", Duration::from_secs(60), records).await.unwrap();

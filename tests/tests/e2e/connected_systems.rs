@@ -52,27 +52,28 @@ async fn configure(world: &World, directory: &LdapServer, scim_url: &str) {
     let realm = &world.realm;
     let authority = directory.ca_file().display().to_string();
     let connection = format!(
-        "connection set --alias UNIX --kind openldap --passwords-only --server {} --base {} --authorities {authority} --bind-name {}",
+        "connection set --domain UNIX --kind openldap --passwords-only --server {} --base {} --authorities {authority} --account {}",
         directory.start_tls_url(),
         ldap::BASE,
         ldap::SERVICE_ACCOUNT,
     );
     let unix = format!(
-        "connected-system set unix --label Unix --connection UNIX --exclude-group cn=SSPR-Admins,ou=Groups,{} --policy Everyone",
+        "password connected-system set unix --label Unix --domain UNIX --exclude-group cn=SSPR-Admins,ou=Groups,{} --policy Everyone",
         ldap::BASE
     );
     let wiki = format!(
-        "connected-system set wiki --label Wiki --scim-url {scim_url} --exclude-group Owners --policy Everyone"
+        "password connected-system set wiki --label Wiki --scim-url {scim_url} --exclude-group Owners --policy Everyone"
     );
     for (line, secret) in [(connection, ldap::SERVICE_PASSWORD), (unix, ""), (wiki, scim::TOKEN)] {
         realm.passquorum_with_input(1, &line.split(' ').collect::<Vec<_>>(), secret).await.unwrap();
     }
     let people = format!("ou=People,{}", ldap::BASE);
     let rights =
-        realm.passquorum(1, &["directory", "check", "--alias", "UNIX", "--ou", &people]).await.unwrap();
+        realm.passquorum(1, &["directory", "check", "--domain", "UNIX", "--ou", &people]).await.unwrap();
     assert!(rights.contains("reset passwords of users") && !rights.contains("carLicense"), "{rights}");
-    let check =
-        async |user| realm.passquorum(1, &["connected-system", "check", "unix", "--user", user]).await;
+    let check = async |user| {
+        realm.passquorum(1, &["password", "connected-system", "check", "unix", "--user", user]).await
+    };
     assert!(check("alice").await.unwrap().contains("would go to uid=alice") && check("hugo").await.is_err());
     let client = https::client(Trust::Anyone).unwrap();
     for (system, user, words) in [
@@ -192,7 +193,7 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
     let is_set = || async {
         let audit = world
             .realm
-            .passquorum(other, &["reports", "show", "audit", "--action", "connected", "--json"])
+            .passquorum(other, &["report", "show", "audit", "--action", "connected", "--json"])
             .await
             .ok()?;
         (audit.matches("New password in a connected system: Done").count() == 6).then_some(())
@@ -210,8 +211,8 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
     assert!(visitor.page().contains(SET) && visitor.page().contains(ACCEPTED), "{}", visitor.page());
     assert_eq!(works(&world, node_dies).await, [true; 3]);
 
-    world.realm.passquorum(other, &["connected-system", "remove", "unix"]).await.unwrap();
-    let left = world.realm.passquorum(other, &["connected-system", "list"]).await.unwrap();
+    world.realm.passquorum(other, &["password", "connected-system", "remove", "unix"]).await.unwrap();
+    let left = world.realm.passquorum(other, &["password", "connected-system", "list"]).await.unwrap();
     assert!(
         left.starts_with("wiki (Wiki): ")
             && left.trim().ends_with("used by Everyone")

@@ -32,8 +32,8 @@ async fn every_way_to_change_a_password_gets_one_verdict_and_each_fault_of_a_con
     the_self_test_sees_the_filter(&domain).await;
     corpus::runs_everywhere(&domain).await;
     // The agents run on with their settings, and must take the rules that are signed from now on.
-    domain.realm.passquorum(domain.node, &["keys", "rotate-ca"]).await.unwrap();
-    domain.realm.passquorum(domain.node, &["keys", "rotate-ca", "--continue"]).await.unwrap();
+    domain.realm.passquorum(domain.node, &["key", "rotate-ca"]).await.unwrap();
+    domain.realm.passquorum(domain.node, &["key", "rotate-ca", "--continue"]).await.unwrap();
     edits_reach_the_second_controller(&domain).await;
     faults_are_shown(&mut domain).await;
     rules_of_another_realm_are_not_taken(&mut domain).await;
@@ -46,7 +46,7 @@ async fn every_way_to_change_a_password_gets_one_verdict_and_each_fault_of_a_con
 async fn the_self_test_sees_the_filter(domain: &Domain) {
     let ou = "OU=People,DC=corp,DC=example,DC=test";
     let account = "Administrator@corp.example.test";
-    let command = ["directory", "selftest", "--yes", "--alias", "CORP", "--ou", ou, "--account", account];
+    let command = ["directory", "selftest", "--yes", "--domain", "CORP", "--ou", ou, "--account", account];
     let table =
         domain.realm.passquorum_with_input(domain.node, &command, ADMINISTRATOR_PASSWORD).await.unwrap();
     assert_eq!(table.matches("passed   password filter").count(), 2, "{table}");
@@ -119,7 +119,7 @@ async fn operators_see_it(domain: &Domain) {
     ] {
         assert!(metrics.contains(line), "{line}: {metrics}");
     }
-    let explained = realm.passquorum(node, &["passwords", "explain", "c-length-2"]).await.unwrap();
+    let explained = realm.passquorum(node, &["user", "password-rules", "c-length-2"]).await.unwrap();
     for line in [
         "At least 12 characters (from the password policy Renamed, everywhere)",
         "At least 8 characters (from the domain, everywhere; another rule is as strict or stricter)",
@@ -172,7 +172,7 @@ async fn rules_of_another_realm_are_not_taken(domain: &mut Domain) {
         (0..2).all(|index| controllers[index]["problems"].to_string().contains("another realm"))
     };
     domain.until_shown("another realm takes the container", reported).await;
-    let output = domain.realm.passquorum(domain.node, &["passwords", "controllers"]).await.unwrap();
+    let output = domain.realm.passquorum(domain.node, &["password", "controllers"]).await.unwrap();
     assert!(
         output.contains("do not get the current password rules")
             && output.contains("does not belong to this realm"),
@@ -204,7 +204,7 @@ impl Domain {
             is_it(&status["controllers"][0]["controllers"]).then_some(())
         };
         let waited = wait::until(after, TIMEOUT, shown).await;
-        let output = self.realm.passquorum(self.node, &["passwords", "controllers"]);
+        let output = self.realm.passquorum(self.node, &["password", "controllers"]);
         assert!(waited.is_ok(), "{waited:?}: {:?}", output.await);
         eprintln!("shown after {:.0?}: {after}", started_at.elapsed());
     }

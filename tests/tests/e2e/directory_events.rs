@@ -63,13 +63,13 @@ const GROUP: &str = "CN=Night,OU=North";
 
 async fn treatment(world: &World, user: &str) -> Value {
     let explain = async |topic: &str| {
-        let output = world.realm.passquorum(1, &[topic, "explain", user, "--json"]).await;
+        let output = world.realm.passquorum(1, &["user", topic, user, "--json"]).await;
         output.unwrap_or_else(|error| error.to_string())
     };
     let output = explain("policy").await;
     let Ok(explanation) = serde_json::from_str::<Value>(&output) else { return json!(output) };
     let serving = explanation["policies"].as_array().unwrap().iter().find(|policy| policy["serves"] == true);
-    let is_long = explain("passwords").await.contains("the password policy Long");
+    let is_long = explain("password-rules").await.contains("the password policy Long");
     json!({ "policy": serving.map(|policy| &policy["name"]), "staff": explanation["standing"]["staff"], "long": is_long })
 }
 
@@ -111,7 +111,7 @@ async fn the_realm_follows_a_group_on_samba_and_openldap() {
 
     let server = LdapServer::start(&world.dir.path().join("ldap"), ports::block(2).unwrap()).await.unwrap();
     let connect = format!(
-        "connection set --alias UNIX --kind openldap --server {} --base {} --authorities {} --bind-name {}",
+        "connection set --domain UNIX --kind openldap --server {} --base {} --authorities {} --account {}",
         server.url(),
         ldap::BASE,
         server.ca_file().display(),

@@ -121,9 +121,9 @@ async fn a_person_resets_by_app_passkey_and_recovery_code_and_combines_two_while
     // Every later proof needs the credentials under the new key.
     let via = world.other_than(&Vec::from_iter(dead));
     world.realm.cluster.restart(dead.take().unwrap()).await.unwrap();
-    world.realm.passquorum(via, &["keys", "rotate"]).await.unwrap();
+    world.realm.passquorum(via, &["key", "rotate"]).await.unwrap();
     wait::until("the old key seals no credential", Duration::from_secs(60), || async {
-        let status = world.realm.passquorum(via, &["keys", "status", "--json"]).await.ok()?;
+        let status = world.realm.passquorum(via, &["key", "status", "--json"]).await.ok()?;
         let status: Value = serde_json::from_str(&status).ok()?;
         (status["sealing"] == 2 && status["uses"]["1"]["to_reseal"] == 0).then_some(())
     })

@@ -26,7 +26,7 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
     world.reconfigure(1, |config| config["general"]["factors"] = json!({ "sites": [site] })).await;
     let people = format!("OU=People,{BASE}");
     let add =
-        ["policy", "add", "--name", "Standard", "--alias", "CORP", "--ou", &people, "--preset", "standard"];
+        ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people, "--preset", "standard"];
     world.realm.passquorum(1, &add).await.unwrap();
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -97,9 +97,9 @@ async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_whi
     let site = balancer.url().replace("127.0.0.1", "localhost");
     configure(&world, &server, &site).await;
     assert!(world.domain.bind_works("alice", &seeded_password("alice")).await.unwrap());
-    let used = world.realm.passquorum(2, &["methods", "first-password", "alice", "--to", HOME]).await;
+    let used = world.realm.passquorum(2, &["user", "first-password", "alice", "--to", HOME]).await;
     assert!(used.unwrap_err().to_string().contains("has logged on before"));
-    let mistyped = ["methods", "first-password", NAME, "--to", "newhire@mistyped.example"];
+    let mistyped = ["user", "first-password", NAME, "--to", "newhire@mistyped.example"];
     assert!(
         world
             .realm

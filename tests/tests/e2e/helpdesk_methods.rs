@@ -63,7 +63,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
         .await;
     let key = add_app(&browser, &site, "alice").await;
     add_app(&browser, &site, "bob").await;
-    let report = world.realm.passquorum(2, &["methods", "report", "--json"]).await.unwrap();
+    let report = world.realm.passquorum(2, &["report", "methods", "--json"]).await.unwrap();
     assert_eq!(parse(&report).unwrap(), json!({ "seen": 1, "found": 0, "failed": 0, "users": [] }));
 
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
@@ -93,15 +93,16 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     browser.wait_for_text("The method is removed.").await.unwrap();
 
     let node = world.other_than(dead.as_slice());
-    let report = world.realm.passquorum(node, &["methods", "report"]).await.unwrap();
+    let report = world.realm.passquorum(node, &["report", "methods"]).await.unwrap();
     let rows: Vec<_> = report.lines().collect();
     assert!(rows.len() == 2 && rows[0] == "user,dn" && rows[1].contains("\\alice\",\"CN="), "{report}");
-    let listed = world.realm.passquorum(node, &["methods", "list", "bob"]).await.unwrap();
+    let listed = world.realm.passquorum(node, &["user", "methods", "bob"]).await.unwrap();
     assert!(listed.contains("Authenticator app \"Work phone\""), "{listed}");
     let id = listed.lines().nth(1).unwrap().split(' ').next().unwrap();
-    let removed = world.realm.passquorum(node, &["methods", "remove", "bob", id, "--json"]).await.unwrap();
+    let removed =
+        world.realm.passquorum(node, &["user", "remove-method", "bob", id, "--json"]).await.unwrap();
     assert_eq!(parse(&removed).unwrap()["credentials"][0]["id"], id);
-    let rest = world.realm.passquorum(node, &["methods", "remove", "bob", "--all"]).await.unwrap();
+    let rest = world.realm.passquorum(node, &["user", "remove-method", "bob", "--all"]).await.unwrap();
     assert!(rest.contains("0 removed"), "{rest}");
 
     find(&browser, &site, "bob").await;

@@ -76,7 +76,7 @@ impl Scenario {
         }
         browser.forget_cookies().await.unwrap();
         for (name, own_browser) in [("hugo", operator), ("ivan", browser)] {
-            let output = world.realm.passquorum(1, &["methods", "passcode", name, "--json"]).await.unwrap();
+            let output = world.realm.passquorum(1, &["user", "passcode", name, "--json"]).await.unwrap();
             let passcode = field(&output, "passcode").unwrap();
             first_sign_in(own_browser, &format!("{site}/helpdesk/"), name, &passcode).await;
         }

@@ -21,9 +21,9 @@ pub(crate) fn screenshots() -> PathBuf {
 
 pub(crate) async fn balance(world: &World) -> HaProxy {
     let port = ports::block(2).unwrap();
-    let nodes = [1, 2, 3].map(|id| (id, world.base(id).trim_start_matches("https://").to_owned()));
+    let nodes = [1, 2, 3].map(|id| world.base(id).trim_start_matches("https://").to_owned());
     let dir = world.dir.path().join("haproxy");
-    HaProxy::start(&dir, port, &nodes, &world.realm.ca_file()).await.unwrap()
+    HaProxy::as_shipped(&dir, port, &nodes, &world.realm.ca_file()).await.unwrap()
 }
 
 pub(crate) async fn start_task(browser: &Browser, site: &str, task: &str, name: &str) {
@@ -206,7 +206,7 @@ async fn an_administrator_signs_in_sees_the_cluster_and_changes_the_policy() {
 
 async fn an_auditor_finds_nothing_to_change(world: &World) {
     let group = format!("CN=SSPR-Helpdesk,OU=Svc,{BASE}");
-    let role = ["--site", "admin", "--alias", "CORP", "--role", "auditor", "--group", &group];
+    let role = ["--site", "admin", "--domain", "CORP", "--role", "auditor", "--group", &group];
     world.realm.passquorum(1, &[&["access", "set"], &role[..]].concat()).await.unwrap();
     let base = world.base(2);
     let mut auditor = crate::visitor::Visitor::new();

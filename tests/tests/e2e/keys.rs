@@ -93,7 +93,7 @@ impl Load<'_> {
 }
 
 async fn keys(world: &World, ask: u64) -> Option<Value> {
-    let shown = world.realm.passquorum(ask, &["keys", "status", "--json"]).await.ok()?;
+    let shown = world.realm.passquorum(ask, &["key", "status", "--json"]).await.ok()?;
     serde_json::from_str(&shown).ok()
 }
 
@@ -137,7 +137,7 @@ async fn certificates_and_the_data_key_are_replaced_under_load_without_one_faile
                 .await
                 .unwrap();
             }
-            world.realm.passquorum(time % 3 + 1, &["keys", "rotate"]).await.unwrap();
+            world.realm.passquorum(time % 3 + 1, &["key", "rotate"]).await.unwrap();
             rotated_to(&world, 1, time + 1).await;
         }
         enough.store(true, Ordering::SeqCst);
@@ -145,7 +145,7 @@ async fn certificates_and_the_data_key_are_replaced_under_load_without_one_faile
     let (program, person, looked, ()) =
         tokio::join!(load.program(), load.person("bob"), load.administrator(&mut administrator), work);
     assert!(program > 0 && person > 0 && looked > 0, "{program} {person} {looked}");
-    let audit = world.realm.passquorum(2, &["keys", "status"]).await.unwrap();
+    let audit = world.realm.passquorum(2, &["key", "status"]).await.unwrap();
     assert!(audit.contains("in use"), "{audit}");
     world.stop().await;
 }
@@ -154,7 +154,7 @@ async fn certificates_and_the_data_key_are_replaced_under_load_without_one_faile
 async fn a_rotation_outlives_its_leader_and_the_removal_of_a_node_calls_for_one() {
     let mut world = World::start().await;
     let leader = world.leader(1).await;
-    world.realm.passquorum(leader, &["keys", "rotate"]).await.unwrap();
+    world.realm.passquorum(leader, &["key", "rotate"]).await.unwrap();
     world.realm.cluster.kill9(leader).await.unwrap();
     let other = world.other_than(&[leader]);
     // The killed node confirms its key when it is back. The rotation waits for it for at most two minutes.

@@ -81,7 +81,7 @@ impl Company {
     /// A report that waits for the first census asks its caller to try again.
     async fn report(&self, node: u64, name: &str) -> String {
         let show = || async {
-            match self.world.realm.passquorum_within(LIMIT, node, &["reports", "show", name]).await {
+            match self.world.realm.passquorum_within(LIMIT, node, &["report", "show", name]).await {
                 Err(error) if error.to_string().contains("PQ-BUSY") => None,
                 shown => Some(shown.unwrap()),
             }
@@ -173,11 +173,11 @@ impl Company {
 
     async fn run_tasks(&self, node: u64, tasks: &[&str]) {
         for task in tasks {
-            self.run(node, &["tasks", "run", task]).await;
+            self.run(node, &["realm", "task", "run", task]).await;
         }
         let are_done = || async {
             let shown: Value =
-                serde_json::from_str(&self.run(node, &["tasks", "show", "--json"]).await).unwrap();
+                serde_json::from_str(&self.run(node, &["realm", "task", "show", "--json"]).await).unwrap();
             let mut chosen = shown["tasks"]
                 .as_array()
                 .unwrap()
@@ -209,7 +209,7 @@ async fn connect(world: World) -> Company {
     let connection = [
         "connection",
         "set",
-        "--alias",
+        "--domain",
         ALIAS,
         "--server",
         &meter.url,
@@ -217,7 +217,7 @@ async fn connect(world: World) -> Company {
         BASE,
         "--authorities",
         &authority,
-        "--bind-name",
+        "--account",
         &account,
     ];
     world.realm.passquorum_with_input(1, &connection, SERVICE_PASSWORD).await.unwrap();

@@ -1,5 +1,5 @@
 //! Follows a legacy client from the domain's service connection points through a load balancer to the page. The test
-//! sets up each fault of the guide's troubleshooting chapter, and `spe diagnose` must find it.
+//! sets up each fault of the guide's troubleshooting chapter, and `computer diagnose` must find it.
 
 use crate::World;
 use passquorum_tests::rig::cluster;
@@ -16,7 +16,7 @@ const LONG: Duration = Duration::from_secs(60);
 const REALM: &str = "6f0c7a52-0d6c-4b52-9a43-0a57b7f8d001";
 const ELSEWHERE: &str = "https://no-such-host.invalid/PMUser/";
 
-/// The exit code and the report of `spe diagnose`.
+/// The exit code and the report of `computer diagnose`.
 #[derive(Debug)]
 pub(crate) struct Found {
     code: i32,
@@ -46,9 +46,9 @@ pub(crate) struct Machine {
 impl Machine {
     pub(crate) async fn diagnose(&self, more: &[&str]) -> Found {
         let mut command = Command::new(cluster::binary().unwrap());
-        command.args(["spe", "diagnose", "--json", "--server", &self.server]);
+        command.args(["computer", "diagnose", "--json", "--server", &self.server]);
         command
-            .args(["--bind-name", &format!("{}@{DOMAIN}", self.account), "--password-file"])
+            .args(["--account", &format!("{}@{DOMAIN}", self.account), "--password-file"])
             .arg(&self.password);
         command.arg("--authorities").arg(&self.authorities).args(more);
         let output = command.output().await.unwrap();
@@ -127,10 +127,10 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     let mut world = World::start_with_own_domain().await;
     world.leader(1).await;
     let folder = world.dir.path().to_owned();
-    let nodes = [1, 2, 3].map(|id| (id, world.base(id).trim_start_matches("https://").to_owned()));
+    let nodes = [1, 2, 3].map(|id| world.base(id).trim_start_matches("https://").to_owned());
     let port = ports::block(4).unwrap();
     let balancer =
-        HaProxy::start(&folder.join("haproxy"), port, &nodes, &world.realm.ca_file()).await.unwrap();
+        HaProxy::as_shipped(&folder.join("haproxy"), port, &nodes, &world.realm.ca_file()).await.unwrap();
     let url = format!("{}/PMUser/", balancer.url());
     let machine = Machine {
         server: world.domain.url(),

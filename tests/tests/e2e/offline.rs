@@ -35,9 +35,9 @@ fn turn_on(config: &mut Value, site: &str) {
 }
 
 impl World {
-    /// The laptop as `computers list` shows it.
+    /// The laptop as `computer list` shows it.
     async fn listed(&self, via: u64) -> Option<Value> {
-        let listed = parse(&self.realm.passquorum(via, &["computers", "list", "--json"]).await.ok()?).ok()?;
+        let listed = parse(&self.realm.passquorum(via, &["computer", "list", "--json"]).await.ok()?).ok()?;
         listed["computers"].get(0).cloned()
     }
 
@@ -81,7 +81,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     world.reconfigure(1, |config| turn_on(config, &site)).await;
     let laptop = Laptop::join(&world.dir.path().join("laptop"), &world.domain).await.unwrap();
     let first_key = world.enrols(&laptop).await;
-    let table = world.realm.passquorum(2, &["computers", "list"]).await.unwrap();
+    let table = world.realm.passquorum(2, &["computer", "list"]).await.unwrap();
     let row: Vec<_> = table.lines().nth(1).unwrap().split_whitespace().collect();
     assert_eq!([row[0], row[1], row[5], row[6]], ["LAP1", "linux", &first_key, "ready"], "{table}");
     assert!(laptop.log_on("alice", &old).await.unwrap().accepted);
@@ -95,19 +95,19 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
         ["realm.backup", "passphrase"].map(|name| world.dir.path().join(name).display().to_string());
     write_secret(secret.as_ref(), "five planted words open this backup").unwrap();
     world.realm.passquorum(2, &["backup", &backup, "--passphrase-file", &secret]).await.unwrap();
-    world.realm.passquorum(1, &["keys", "rotate"]).await.unwrap();
+    world.realm.passquorum(1, &["key", "rotate"]).await.unwrap();
     let resealed =
         wait::until("the key for offline reset is sealed under the new data key", LONG, || async {
-            let keys = parse(&world.realm.passquorum(1, &["keys", "status", "--json"]).await.ok()?).ok()?;
+            let keys = parse(&world.realm.passquorum(1, &["key", "status", "--json"]).await.ok()?).ok()?;
             (keys["sealing"] == 2 && keys["uses"]["1"]["to_reseal"] == 0).then_some(())
         });
     resealed.await.unwrap();
-    world.realm.passquorum(1, &["offline", "rotate"]).await.unwrap();
+    world.realm.passquorum(1, &["key", "offline", "rotate"]).await.unwrap();
     let refused =
-        world.realm.passquorum(1, &["offline", "retire", &first_key]).await.unwrap_err().to_string();
+        world.realm.passquorum(1, &["key", "offline", "retire", &first_key]).await.unwrap_err().to_string();
     assert!(refused.contains("computers that still use this key: 1"), "{refused}");
     assert_ne!(world.enrols(&laptop).await, first_key);
-    world.realm.passquorum(1, &["offline", "retire", &first_key]).await.unwrap();
+    world.realm.passquorum(1, &["key", "offline", "retire", &first_key]).await.unwrap();
 
     world.domain.interrupt().await.unwrap();
     let began = Instant::now();
@@ -167,7 +167,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     for (command, text) in
         [("revoke", "has revoked offline reset"), ("reinstate", "Response for the computer")]
     {
-        world.realm.passquorum(3, &["computers", command, "lap1"]).await.unwrap();
+        world.realm.passquorum(3, &["computer", command, "lap1"]).await.unwrap();
         helpdesk.wait_for_text("Reset the password").await.unwrap();
         helpdesk.click("#how-typed").await.unwrap();
         let typed = [
@@ -202,7 +202,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     world.realm.restore(1, &backup, &secret).await.unwrap();
     world.controller_returns(&[1]).await;
     assert_eq!(world.listed(1).await.unwrap()["readiness"], "unknown-key");
-    let status = world.realm.passquorum(1, &["offline", "status"]).await.unwrap();
+    let status = world.realm.passquorum(1, &["key", "offline", "status"]).await.unwrap();
     assert!(status.contains("offline reset is paused until") && status.contains(&first_key), "{status}");
     scan(&phone, &third.link.unwrap().replace(&site, &world.base(1)), "Planted-Third-Passw0rd-3").await;
     phone.submit().await.unwrap();

@@ -24,7 +24,7 @@ async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed(
     let mut tool = Command::new(project.join("ops/rig/openapi.py"))
         .arg("drive")
         .arg(project.join("sites/src/api/openapi.yaml"))
-        .arg(project.join("tests/golden/0e2f6011/openapi.yaml"))
+        .arg(project.join("tests/golden/66eb5fee/openapi.yaml"))
         .args(cluster.nodes().map(|node| node.health.clone()))
         .env("PASSQUORUM_API_TOKEN", &cluster.demo_line().unwrap().api_token)
         .stdout(Stdio::piped())

@@ -86,9 +86,12 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
         browser.open(&format!("{living}/admin/{page}")).await.unwrap();
         look(&browser, &format!("openldap-admin-{}", page.replace('/', "-"))).await;
     }
-    for command in
-        ["directory check --alias LDAP", "tasks run statistics", "policy explain alice", "reports show audit"]
-    {
+    for command in [
+        "directory check --domain LDAP",
+        "realm task run statistics",
+        "user policy alice",
+        "report show audit",
+    ] {
         realm.passquorum(other, &command.split(' ').collect::<Vec<_>>()).await.unwrap();
     }
 

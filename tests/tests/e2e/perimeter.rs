@@ -20,9 +20,10 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 /// The shipped configuration lists three nodes. Here all three are the DMZ node.
 async fn balance(world: &World, node: u64) -> HaProxy {
     let address = world.base(node).trim_start_matches("https://").to_owned();
-    let nodes = [(); 3].map(|()| (node, address.clone()));
+    let nodes = [(); 3].map(|()| address.clone());
     let dir = world.dir.path().join("haproxy");
-    HaProxy::start(&dir, ports::block(2).unwrap(), &nodes, &world.realm.ca_file()).await.unwrap()
+    let names = ["perimeter.passquorum"; 3];
+    HaProxy::expecting(&dir, ports::block(2).unwrap(), &nodes, names, &world.realm.ca_file()).await.unwrap()
 }
 
 /// Waits until the DMZ node knows a new leader and has no reverse stream from `gone`. Then waits until a ready

@@ -74,7 +74,7 @@ async fn points_follow_the_nodes_are_mended_and_strangers_stay() {
     let names: Vec<_> = left.iter().filter_map(|point| point.value("cn")).collect();
     assert_eq!(left.len(), 4, "the container, two nodes and the stranger: {names:?}");
 
-    let listed = world.realm.passquorum(1, &["directory", "points", "list", "--json"]).await.unwrap();
+    let listed = world.realm.passquorum(1, &["directory", "point", "list", "--json"]).await.unwrap();
     let listed: Value = serde_json::from_str(&listed).unwrap();
     let verdict = |dn: &str| {
         let row = listed["points"].as_array().unwrap().iter().find(|row| row["dn"] == dn).unwrap();
@@ -85,12 +85,12 @@ async fn points_follow_the_nodes_are_mended_and_strangers_stay() {
 
     // A foreign point goes only when the operator names it. The command refuses the container and the realm's own
     // points.
-    let nothing = world.realm.passquorum(1, &["directory", "points", "remove", &container(), "--yes"]).await;
+    let nothing = world.realm.passquorum(1, &["directory", "point", "remove", &container(), "--yes"]).await;
     assert!(nothing.is_err(), "the container is no point");
     let own = world.dn_of_point(1).await;
-    let kept = world.realm.passquorum(1, &["directory", "points", "remove", &own, "--yes"]).await;
+    let kept = world.realm.passquorum(1, &["directory", "point", "remove", &own, "--yes"]).await;
     assert!(kept.is_err(), "what the realm keeps would be there again");
-    world.realm.passquorum(1, &["directory", "points", "remove", &foreign, "--yes"]).await.unwrap();
+    world.realm.passquorum(1, &["directory", "point", "remove", &foreign, "--yes"]).await.unwrap();
     assert_eq!(world.points().await.len(), 3);
 
     wait::until("the realm is shown as it is", LONG, || async {

@@ -34,22 +34,22 @@ impl World {
         self.domain.accounts(&crowd(), filter).await.unwrap().len()
     }
 
-    /// Runs a `profiles` task on a node, and returns its JSON output.
+    /// Runs a `user` command for many profiles on a node, and returns its JSON output.
     async fn profiles(&self, via: u64, arguments: &[&str]) -> Value {
-        let arguments = [&["profiles"], arguments, &["--json"]].concat();
+        let arguments = [&["user"], arguments, &["--json"]].concat();
         let output = self.realm.passquorum_within(limit(), via, &arguments).await.unwrap();
         serde_json::from_str(&output).unwrap()
     }
 
     /// Runs an import that must fail for some user, and returns the error text.
     async fn import_in_part(&self, arguments: &[&str]) -> String {
-        let arguments = [&["profiles", "import"], arguments].concat();
+        let arguments = [&["user", "import-profiles"], arguments].concat();
         self.realm.passquorum_within(limit(), 1, &arguments).await.unwrap_err().to_string()
     }
 
     /// Has a node open every profile, as it does when the user arrives. Checks that none is missing or unreadable.
     async fn every_profile_opens(&self, via: u64) {
-        let read = ["unregister", "--alias", "CORP", "--yes", "--below", &crowd(), "--dry-run"];
+        let read = ["unregister", "--domain", "CORP", "--yes", "--ou", &crowd(), "--dry-run"];
         let output = self.profiles(via, &read).await;
         let expected =
             json!({ "seen": profile_count(), "changed": profile_count(), "unchanged": 0, "failed": 0 });
@@ -112,7 +112,7 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
         let via = round;
         let other = round % KILLED + 1;
         let goal = before + total / 10;
-        let migrate = ["profiles", "migrate", "--alias", "CORP"];
+        let migrate = ["user", "migrate-profiles", "--domain", "CORP"];
         let migration = world.realm.passquorum_within(limit(), via, &migrate);
         let watch = wait::until("a part of the profiles has moved", limit(), || async {
             // Each entry is read atomically, so a missing user had no profile at that moment.
@@ -140,28 +140,28 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
         reads.set(reads.get() + 1);
         world.realm.cluster.restart(via).await.unwrap();
     }
-    let moved = world.profiles(1, &["migrate", "--alias", "CORP"]).await;
+    let moved = world.profiles(1, &["migrate-profiles", "--domain", "CORP"]).await;
     assert_eq!((&moved["failed"], world.holding("(comment=*)").await), (&json!(0), 0), "{moved}");
     assert_eq!(world.holding("(carLicense=pq2:*)").await, total);
     let looks = looks.get();
     let reads = reads.get();
     since(&format!("all have moved; looked {looks} times whether one is missing, opened all {reads} times"));
-    let again = world.profiles(2, &["migrate", "--alias", "CORP"]).await;
+    let again = world.profiles(2, &["migrate-profiles", "--domain", "CORP"]).await;
     assert_eq!((&again["changed"], &again["unchanged"]), (&json!(0), &json!(total)), "{again}");
 
-    world.realm.passquorum(1, &["keys", "rotate"]).await.unwrap();
+    world.realm.passquorum(1, &["key", "rotate"]).await.unwrap();
     wait::until("every node seals under the new key", limit(), || async {
-        let keys = world.realm.passquorum(2, &["keys", "status", "--json"]).await.ok()?;
+        let keys = world.realm.passquorum(2, &["key", "status", "--json"]).await.ok()?;
         let keys: Value = serde_json::from_str(&keys).ok()?;
         (keys["sealing"] == 2).then_some(())
     })
     .await
     .unwrap();
-    let sealed = world.profiles(2, &["migrate", "--alias", "CORP"]).await;
+    let sealed = world.profiles(2, &["migrate-profiles", "--domain", "CORP"]).await;
     assert_eq!((&sealed["changed"], &sealed["failed"]), (&json!(total), &json!(0)), "{sealed}");
 
     since("all are sealed anew");
-    let unregister = ["unregister", "--alias", "CORP", "--yes"];
+    let unregister = ["unregister", "--domain", "CORP", "--yes"];
     let one = world.profiles(3, &[&unregister[..], &["--user", "crowd1", "--user", "crowd2"]].concat()).await;
     assert_eq!((&one["changed"], world.holding("(carLicense=*)").await), (&json!(2), total - 2), "{one}");
     a_bulk_task_outlives_its_leader(&mut world).await;

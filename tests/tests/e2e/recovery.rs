@@ -50,7 +50,7 @@ async fn a_lost_node_is_replaced_with_one_command_and_a_join() {
     let mut world = World::start().await;
     let balancer = balance_as_shipped(&world, [1, 2, 3]).await;
     world.realm.cluster.kill9(3).await.unwrap();
-    let token = world.realm.passquorum(1, &["replace", "3"]).await.unwrap();
+    let token = world.realm.passquorum(1, &["node", "replace", "3"]).await.unwrap();
     let id = world.realm.rejoin_wiped_with(3, token.trim().to_owned()).await.unwrap();
     wait::until("the new node votes and the lost one is gone", LONG, || async {
         let status = world.realm.status(1).await.ok()?;
@@ -62,7 +62,7 @@ async fn a_lost_node_is_replaced_with_one_command_and_a_join() {
     .await
     .unwrap();
     serve_behind(&balancer, 3).await;
-    let refused = world.realm.passquorum(1, &["replace", "3"]).await.unwrap_err().to_string();
+    let refused = world.realm.passquorum(1, &["node", "replace", "3"]).await.unwrap_err().to_string();
     assert!(refused.contains("PQ-NOT-FOUND"), "{refused}");
     balancer.stop().await.unwrap();
     world.stop().await;

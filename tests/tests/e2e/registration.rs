@@ -15,7 +15,7 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
     world.reconfigure(1, |config| config["general"]["factors"] = json!({ "sites": [site] })).await;
     let people = format!("OU=People,{BASE}");
     let add =
-        ["policy", "add", "--name", "Standard", "--alias", "CORP", "--ou", &people, "--preset", "standard"];
+        ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people, "--preset", "standard"];
     world.realm.passquorum(1, &add).await.unwrap();
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();

@@ -11,7 +11,7 @@ const BASE: &str = "DC=corp,DC=example,DC=test";
 /// Below the OU in which the access account has its rights.
 const OU: &str = "OU=Test,OU=People,DC=corp,DC=example,DC=test";
 const COMMAND: [&str; 8] =
-    ["directory", "selftest", "--alias", "CORP", "--ou", OU, "--account", "hugo@corp.example.test"];
+    ["directory", "selftest", "--domain", "CORP", "--ou", OU, "--account", "hugo@corp.example.test"];
 /// Each has a half of the mark.
 const OTHERS: [&str; 2] = ["described", "pqtest-named"];
 
@@ -131,7 +131,7 @@ async fn the_self_test_passes_leaves_nothing_after_a_kill_and_fails_without_a_ri
     }
     assert_eq!(accounts(&world).await, OTHERS);
     let is_audited = async || {
-        let audit = world.realm.passquorum(node, &["reports", "show", "audit", "--json"]).await.unwrap();
+        let audit = world.realm.passquorum(node, &["report", "show", "audit", "--json"]).await.unwrap();
         let counts = ["started", "passed", "failed"]
             .map(|end| audit.matches(&format!("Self-test of the directory {end}")).count());
         (counts == [5, 1, 3]).then_some(())

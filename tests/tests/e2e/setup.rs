@@ -133,12 +133,12 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.wait_for_text("Enter part of a name").await.unwrap();
     send(&browser, &[("name", "alice")], "Can reset with a passkey").await;
     look(&browser, "admin-user").await;
-    let explained = realm.passquorum(other, &["policy", "explain", "bob"]).await.unwrap();
+    let explained = realm.passquorum(other, &["user", "policy", "bob"]).await.unwrap();
     assert!(explained.trim_end().ends_with("Not registered for self-service"), "{explained}");
     browser.open(&format!("{site}/admin/manual?on=backup")).await.unwrap();
     browser.wait_for_text("All pages of the manual").await.unwrap();
 
-    realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
+    realm.passquorum(other, &["realm", "task", "run", "statistics"]).await.unwrap();
     let is_counted = || async {
         browser.open(&format!("{site}/admin/")).await.ok()?;
         browser.text().await.ok()?.contains("1 of 7 users have registered").then_some(())

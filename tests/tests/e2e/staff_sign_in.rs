@@ -108,7 +108,7 @@ async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
     browser.wait_for_text("Enter your temporary access code").await.unwrap();
     look(&browser, "51-staff-no-factor").await;
     let via = world.other_than(&Vec::from_iter(dead));
-    let given = world.realm.passquorum(via, &["methods", "passcode", "ada", "--json"]).await.unwrap();
+    let given = world.realm.passquorum(via, &["user", "passcode", "ada", "--json"]).await.unwrap();
     let given: Value = serde_json::from_str(&given).unwrap();
     browser.fill("Temporary access code", given["passcode"].as_str().unwrap()).await.unwrap();
     browser.submit().await.unwrap();

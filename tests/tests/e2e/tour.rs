@@ -159,7 +159,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
 
     let file = dir.path().join("audit.csv");
     let mut command = std::process::Command::new(binary().unwrap());
-    command.args(["reports", "show", "audit", "--action", "reset", "--user", "bob", "--file"]).arg(&file);
+    command.args(["report", "show", "audit", "--action", "reset", "--user", "bob", "--out"]).arg(&file);
     assert!(command.arg("--dir").arg(dir.path().join("demo/node-2")).output().unwrap().status.success());
     assert_eq!(std::fs::read_to_string(file).unwrap().matches("\"password.reset\",\"success\"").count(), 1);
 

@@ -33,7 +33,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "node-certificate-expired",
-        remedy: "replace 4",
+        remedy: "node replace 4",
         ask: &[4, 1],
         resets_work: true,
         cause: |w| Box::pin(expire_dmz_certificate(w)),
@@ -110,7 +110,7 @@ async fn renew_dmz_certificate(world: &World) {
 async fn replace_dmz_node(world: &mut World) {
     assert!(world.get(4, "/ready").await.is_err(), "the voters accept the expired certificate");
     world.cluster.kill9(4).await.unwrap();
-    let token = world.run(1, &["replace", "4"], "").await;
+    let token = world.run(1, &["node", "replace", "4"], "").await;
     join(world, 4, &token).await;
 }
 

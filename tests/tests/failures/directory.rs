@@ -145,8 +145,8 @@ async fn set_connection_with(world: &World, option: &str, value: &str) {
     let server = world.ldap.as_ref().unwrap();
     let url = server.url();
     let ca = server.ca_file();
-    let mut args = vec!["connection", "set", "--alias", "CORP", "--server", &url, option, value];
-    args.extend(["--base", ldap::BASE, "--bind-name", ldap::SERVICE_ACCOUNT]);
+    let mut args = vec!["connection", "set", "--domain", "CORP", "--server", &url, option, value];
+    args.extend(["--base", ldap::BASE, "--account", ldap::SERVICE_ACCOUNT]);
     if option != "--authorities" {
         args.extend(["--authorities", ca.to_str().unwrap()]);
     }
@@ -180,7 +180,7 @@ async fn disable_account(world: &World) {
 
 async fn enable_account(world: &World) {
     modify_account(world, "userAccountControl", 512).await;
-    world.run(1, &["directory", "check", "--alias", "CORP"], "").await;
+    world.run(1, &["directory", "check", "--domain", "CORP"], "").await;
 }
 
 async fn expire_account_soon(world: &World) {

@@ -171,7 +171,7 @@ async fn install_breach_list(world: &mut World, node: u64) {
     let words = world.dir.join("words.txt").display().to_string();
     let list = world.data(node).join("breaches").display().to_string();
     fs::write(&words, "Planted-breached-password\n").unwrap();
-    world.run(node, &["breaches", "build", &words, "--words", "--to", &list], "").await;
+    world.run(node, &["password", "breach", "build", &words, "--words", "--out", &list], "").await;
     world.edit_settings(node, "[site]", &format!("[site]\nbreached_passwords = {list:?}"));
     world.cluster.terminate(node).await.unwrap();
     world.cluster.restart(node).await.unwrap();

@@ -25,7 +25,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "rolled-back",
-        remedy: "replace 4",
+        remedy: "node replace 4",
         ask: &[1],
         resets_work: true,
         cause: |w| {
@@ -47,7 +47,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "old-disk",
-        remedy: "replace 3",
+        remedy: "node replace 3",
         ask: &[1, 2],
         resets_work: true,
         cause: |w| {
@@ -147,7 +147,7 @@ pub(crate) async fn run_until_exit(world: &mut World, node: u64) {
 
 pub(crate) async fn recover(world: &mut World, node: u64) {
     kill(world, &VOTERS).await;
-    world.run(node, &["recover", "--yes-i-accept-data-loss"], "").await;
+    world.run(node, &["realm", "recover", "--yes-i-accept-data-loss"], "").await;
     start(world, &[node]).await;
 }
 
@@ -175,7 +175,7 @@ async fn roll_back(world: &mut World, nodes: &[u64]) {
 }
 
 async fn accept_rollback(world: &World) {
-    world.run(1, &["rollback", "accept", "--keep-api-tokens", "--yes"], "").await;
+    world.run(1, &["realm", "accept-rollback", "--keep-api-tokens", "--yes"], "").await;
 }
 
 pub(crate) async fn await_mirror(world: &World, node: u64) {

@@ -101,7 +101,7 @@ async fn set_mail_server(world: &World, security: &str) {
 
 async fn set_system(world: &World, status: u16) {
     let server = serve(move |stream| answer_http(stream, status)).await;
-    let line = format!("connected-system set wiki --label Wiki --scim-url http://{server}/v2");
+    let line = format!("password connected-system set wiki --label Wiki --scim-url http://{server}/v2");
     world.run(1, &line.split(' ').collect::<Vec<_>>(), "a-token\n").await;
 }
 

@@ -42,7 +42,7 @@ async fn lose_main_site(dir: &Path) -> String {
 
     let started_at = Instant::now();
     servers.nodes.cluster.terminate(LEARNER).await.unwrap();
-    servers.run(LEARNER, &["recover", "--yes-i-accept-data-loss"]).await;
+    servers.run(LEARNER, &["realm", "recover", "--yes-i-accept-data-loss"]).await;
     servers.nodes.cluster.restart(LEARNER).await.unwrap();
     let seconds = started_at.elapsed().as_secs_f64();
     load.await_resets().await;
@@ -55,7 +55,7 @@ async fn lose_main_site(dir: &Path) -> String {
     for slot in MAIN_SITE {
         let token = servers.run(LEARNER, &["token", "create", "--role", "voter"]).await;
         let server = site_url(LEARNER);
-        let rejoin = ["rejoin", "--token", "-", "--server", &server];
+        let rejoin = ["node", "rejoin", "--token", "-", "--server", &server];
         servers.nodes.command(slot, &rejoin, Some(token.trim())).await.unwrap();
         servers.nodes.cluster.restart(slot).await.unwrap();
     }
@@ -97,7 +97,7 @@ async fn replace_ca(dir: &Path) -> String {
     let old_ca = fs::read_to_string(servers.ca_file(1)).unwrap();
     let proxy = start_proxy(dir, &servers).await;
     let load = ResetLoad::start(&servers.directory, vec![proxy.url()]).await;
-    servers.run(1, &["keys", "rotate-ca"]).await;
+    servers.run(1, &["key", "rotate-ca"]).await;
 
     // HAProxy never repeats a request that has reached a node. So processes end between two users.
     let pause = load.pause().await;
@@ -108,17 +108,17 @@ async fn replace_ca(dir: &Path) -> String {
     servers.nodes.cluster.kill9(follower).await.unwrap();
     drop(pause);
 
-    let proceed = ["keys", "rotate-ca", "--continue", "--wait", "0"];
+    let proceed = ["key", "rotate-ca", "--continue", "--wait", "0"];
     let unfinished = servers.nodes.command(1, &proceed, None).await.unwrap_err();
     let probe = || async {
-        let keys = command_line::parse(&servers.run(1, &["keys", "status", "--json"]).await).unwrap();
+        let keys = command_line::parse(&servers.run(1, &["key", "status", "--json"]).await).unwrap();
         assert_eq!(keys["ca"]["phase"], "renewal", "{unfinished}");
         (keys["ca"]["waiting_for"] == json!([follower])).then_some(())
     };
     wait::until("only the killed node has its old certificate", TIMEOUT, probe).await.unwrap();
     load.await_resets().await;
     servers.nodes.cluster.restart(follower).await.unwrap();
-    servers.run(1, &["keys", "rotate-ca", "--continue"]).await;
+    servers.run(1, &["key", "rotate-ca", "--continue"]).await;
     for slot in MAIN_SITE {
         await_only_new_ca(&servers, slot, &old_ca).await;
     }

@@ -47,9 +47,9 @@ impl Servers {
         let url = self.directory.url();
         let ca = self.directory.ca_file();
         let mut connect =
-            vec!["connection", "set", "--alias", "CORP", "--kind", "openldap", "--server", &url];
+            vec!["connection", "set", "--domain", "CORP", "--kind", "openldap", "--server", &url];
         connect.extend(["--authorities", ca.to_str().unwrap(), "--base", ldap::BASE]);
-        connect.extend(["--bind-name", ldap::SERVICE_ACCOUNT]);
+        connect.extend(["--account", ldap::SERVICE_ACCOUNT]);
         self.nodes.command(1, &connect, Some(ldap::SERVICE_PASSWORD)).await.unwrap();
         self.run(1, &["config", "export", file.to_str().unwrap()]).await;
         let exported = serde_json::from_slice(&fs::read(file).unwrap()).unwrap();

@@ -19,8 +19,6 @@ use std::os::unix::fs::FileExt as _;
 use std::path::Path;
 use std::time::Duration;
 
-/// The feature level of the previous release.
-const OLD_LEVEL: u64 = 10;
 const OLD_SLOT: u64 = 1;
 /// Its release has the majority: first the old one, then the new one, then the old one again.
 const CHANGING_SLOT: u64 = 2;
@@ -43,7 +41,7 @@ async fn run_trial(dir: &Path) -> String {
     let (mut nodes, api) =
         Nodes::start_with(cluster::previous_binary().unwrap(), dir, network, 1).await.unwrap();
     nodes.cluster.terminate(OLD_SLOT).await.unwrap();
-    nodes.command(OLD_SLOT, &["recover", "--yes-i-accept-data-loss"], None).await.unwrap();
+    nodes.command(OLD_SLOT, &["realm", "recover", "--yes-i-accept-data-loss"], None).await.unwrap();
     nodes.cluster.restart(OLD_SLOT).await.unwrap();
     nodes.add("voter").await.unwrap();
     nodes.add("voter").await.unwrap();
@@ -169,7 +167,7 @@ async fn await_progress(world: &World) {
     };
     for slot in world.nodes.slots() {
         let status = await_status(world, slot, "votes and stores entries", has_progressed).await;
-        assert_eq!(status["level"], OLD_LEVEL);
+        assert_eq!(status["level"], cluster::PREVIOUS_LEVEL);
     }
 }
 

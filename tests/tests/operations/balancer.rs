@@ -28,13 +28,6 @@ async fn balance(folder: &Path, realm: &Cluster) -> HaProxy {
     HaProxy::as_shipped(&folder.join("haproxy"), port, &nodes, &ca_file(folder)).await.unwrap()
 }
 
-/// Starts HAProxy with the configuration of earlier releases, which expects these ids in the nodes' certificates.
-async fn balance_by_id(folder: &Path, realm: &Cluster, named: [u64; 3]) -> HaProxy {
-    let nodes = [1, 2, 3].map(|slot| (named[slot as usize - 1], address(realm, slot)));
-    let port = ports::block(2).unwrap();
-    HaProxy::start(&folder.join("haproxy"), port, &nodes, &ca_file(folder)).await.unwrap()
-}
-
 /// Changes a line of a node's settings and starts it again.
 async fn settle(folder: &Path, realm: &mut Cluster, id: u64, changes: &[(&str, &str)]) {
     realm.terminate(id).await.unwrap();
@@ -133,8 +126,11 @@ async fn no_node_stands_for_another_behind_the_balancer() {
     let _guard = TURN.lock().await;
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let realm = demo(folder.path()).await;
-    for (named, count) in [([1, 2, 3], 3), ([2, 1, 3], 1)] {
-        let balancer = balance_by_id(folder.path(), &realm, named).await;
+    let nodes = [1, 2, 3].map(|slot| address(&realm, slot));
+    let (dir, ca) = (folder.path().join("haproxy"), ca_file(folder.path()));
+    let (inside, dmz) = ("node.passquorum", "perimeter.passquorum");
+    for (names, count) in [([inside; 3], 3), ([dmz, dmz, inside], 1)] {
+        let balancer = HaProxy::expecting(&dir, ports::block(2).unwrap(), &nodes, names, &ca).await.unwrap();
         wait::until("those are ready that show the right name", LIMIT, || async {
             (balancer.ready_nodes().await.ok()? == count).then_some(())
         })
@@ -247,7 +243,7 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
     let since = Instant::now();
     realm.lose(3).await;
     realm.people_are_served(since, "one of three servers was lost").await;
-    let token = realm.passquorum(1, &["replace", "3"]).await;
+    let token = realm.passquorum(1, &["node", "replace", "3"]).await;
     realm.join(3, &token).await;
     realm.is_whole().await;
 
@@ -255,7 +251,7 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
         realm.lose(slot).await;
     }
     let since = Instant::now();
-    realm.passquorum(1, &["recover", "--yes-i-accept-data-loss"]).await;
+    realm.passquorum(1, &["realm", "recover", "--yes-i-accept-data-loss"]).await;
     realm.realm.restart(1).await.unwrap();
     realm.people_are_served(since, "the recovery of one of three began").await;
     for slot in 2..=3 {
@@ -272,7 +268,7 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
         realm.lose(slot).await;
     }
     let since = Instant::now();
-    realm.make(1, &["restore", &backup, "--passphrase-file", &secret]).await;
+    realm.make(1, &["backup", "restore", &backup, "--passphrase-file", &secret]).await;
     realm.people_are_served(since, "the restoration on a new server began").await;
     for slot in 2..=3 {
         let token = realm.passquorum(1, &["token", "create", "--role", "voter"]).await;

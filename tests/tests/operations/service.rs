@@ -251,7 +251,11 @@ async fn a_live_drill_by_root_gives_its_folder_to_the_nodes_user() {
     std::os::unix::fs::chown(&data, Some(65_534), None).unwrap();
     let mut drill = Command::new(binary().unwrap());
     // The refused report ends the drill as soon as it has made its folder.
-    drill.args(["drill", "kill-leader", "--live", "--yes", "--dir"]).arg(&data).arg("--report").arg(&data);
+    drill
+        .args(["realm", "drill", "kill-leader", "--live", "--yes", "--dir"])
+        .arg(&data)
+        .arg("--report")
+        .arg(&data);
     let drills = wait::until("the realm is healthy enough for a drill", LIMIT, || {
         drill.output().unwrap();
         std::future::ready(data.join("drills").metadata().ok())

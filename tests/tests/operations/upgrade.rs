@@ -1,22 +1,16 @@
-//! Upgrades a realm from the previous release, node by node, behind a load balancer and under load. One node is rolled
-//! back before the upgrade is finished. If that raises the feature level, the realm then refuses the old program.
+//! Upgrades a realm from the previous release, node by node, behind a load balancer and under load. All nodes are rolled
+//! back and upgraded again before the upgrade is finished. The realm then refuses the old program.
 //!
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
-mod audit_facts;
 mod browser_runs;
 mod commands;
 mod directories;
 mod epoch_marks;
-mod erasure;
-mod objects;
-mod reminders;
-mod retention;
 mod settings;
-mod statistics;
 
 use crate::{LIMIT, TURN, ca_file};
-use passquorum_tests::rig::cluster::{self, Cluster};
+use passquorum_tests::rig::cluster::{self, Cluster, PREVIOUS_LEVEL};
 use passquorum_tests::rig::haproxy::HaProxy;
 use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::{RigError, command_line, https};
@@ -30,12 +24,15 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use tokio::process::Command;
 use tokio::task::JoinSet;
 
-/// The feature level of the previous release.
-const OLD_LEVEL: u64 = 10;
+const NEW_LEVEL: u64 = PREVIOUS_LEVEL + 1;
 const READERS: u64 = 3;
 const WRITERS: u64 = 2;
 /// Labels of one writer, which it writes in turn.
 const LABELS: u64 = 20;
+
+fn words(command: &str) -> Vec<&str> {
+    command.split(' ').collect()
+}
 
 /// A realm under upgrade.
 struct Site {
@@ -105,6 +102,17 @@ impl Site {
             Err(RigError::Failed { output, .. }) => output,
             other => panic!("{arguments:?}: {other:?}"),
         }
+    }
+
+    /// The command with which a new node joins through `via`. Its site has this port, and its peers use the next one.
+    async fn join_command(&self, via: u64, role: &str, port: u16) -> String {
+        let token = self.json(via, &["token", "create", "--role", role, "--json"]).await;
+        format!(
+            "join --name node-{port} --site-address 127.0.0.1:{port} --cluster-address 127.0.0.1:{} --server {} --token {}",
+            port + 1,
+            self.realm.node(via).unwrap().health,
+            token["token"].as_str().unwrap(),
+        )
     }
 
     async fn leader(&self) -> u64 {
@@ -255,7 +263,7 @@ impl Load {
 }
 
 #[tokio::test]
-async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_rises() {
+async fn a_realm_is_upgraded_under_load_and_can_go_back_until_the_level_rises() {
     let _guard = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.drain().await;
@@ -277,37 +285,47 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
         load.more(50).await;
     }
 
-    // One node is rolled back. Every command that needs the new release must name this node.
-    let back = *order.last().unwrap();
-    site.change(back, &old).await;
-    load.more(50).await;
     let via = order[0];
     let status = site.json(via, &["upgrade", "status", "--json"]).await;
-    assert_eq!(status["level"], OLD_LEVEL);
-    let new_level = status["supported"].as_u64().unwrap();
+    assert_eq!(status["level"], PREVIOUS_LEVEL, "only a command raises it: {status}");
+    assert_eq!((&status["supported"], &status["obstacles"]), (&json!(NEW_LEVEL), &json!([])), "{status}");
     let of_new = site.sign_in(&direct, via).await;
+
+    // The first node that is rolled back blocks the raise.
+    let back = order[2];
+    site.change(back, &old).await;
+    load.more(50).await;
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
+    let status = site.json(via, &["upgrade", "status", "--json"]).await;
     let obstacles = status["obstacles"].as_array().unwrap();
-    if new_level > OLD_LEVEL {
-        assert!(obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")));
-        let refusal = site.refusal(&new, via, &["upgrade", "finalise"]).await;
-        assert!(
-            refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
-            "{refusal}"
-        );
-    } else {
-        assert!(obstacles.is_empty(), "{status}");
-    }
+    assert!(
+        obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")),
+        "{status}"
+    );
+    let refusal = site.refusal(&new, via, &["upgrade", "finalise"]).await;
+    assert!(
+        refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
+        "{refusal}"
+    );
     commands::check_manual_backups(&site, &[via, back]).await;
-    site.change(back, &new).await;
-    load.more(50).await;
 
-    let finished = site.json(via, &["upgrade", "finalize", "--json"]).await;
-    assert_eq!(finished, json!({ "level": new_level }));
+    for id in &order[..2] {
+        site.change(*id, &old).await;
+        load.more(50).await;
+    }
+    site.continues(&direct, &of_new).await;
+    for id in &order {
+        site.change(*id, &new).await;
+        load.more(50).await;
+    }
+
+    assert_eq!(site.json(via, &["upgrade", "status", "--json"]).await["level"], PREVIOUS_LEVEL);
+    let finished = site.json(via, &["upgrade", "finalise", "--json"]).await;
+    assert_eq!(finished, json!({ "level": NEW_LEVEL }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
-    assert_eq!(again, json!({ "level": new_level }), "what is done already is not done again");
+    assert_eq!(again, json!({ "level": NEW_LEVEL }), "what is done already is not done again");
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
@@ -321,14 +339,9 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
         assert_eq!(answer.text().await.unwrap(), value, "{label}");
     }
     let raised = in_the_audit(&site, &direct).await;
-    assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
+    assert_eq!(raised, (2..=NEW_LEVEL).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
-    if new_level > OLD_LEVEL {
-        keeps_the_old_program_out(&mut site, back).await;
-    } else {
-        site.change(back, &old).await;
-        site.continues(&direct, &of_new).await;
-    }
+    keeps_the_old_program_out(&mut site, back).await;
     balancer.stop().await.unwrap();
     site.realm.stop().await.unwrap();
 }
@@ -338,13 +351,8 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     let _guard = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.change(2, &site.new.clone()).await;
-    audit_facts::check_sign_ins(&site, 2).await;
-    commands::check_tokens(&site, 2, 3).await;
     commands::check_results(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
-    statistics::check_count(&site, 2, 3).await;
-    retention::check_hold(&site, 2, 3).await;
-    erasure::check_mentions(&site, 2).await;
     // Last, because it leaves node 3 as the only voter.
     commands::check_standby(&site).await;
     site.realm.stop().await.unwrap();
@@ -373,18 +381,12 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let new = site.new.clone();
     site.realm.terminate(id).await.unwrap();
     let refusal = site.refusal(&old, id, &["run"]).await;
-    let reason = format!("storage format {}, and this release supports up to {OLD_LEVEL}", OLD_LEVEL + 1);
+    let reason = format!("storage format {NEW_LEVEL}, and this release supports up to {PREVIOUS_LEVEL}");
     assert!(refusal.contains(&reason), "{refusal}");
 
     let via = if id == 1 { 2 } else { 1 };
-    let token = site.json(via, &["token", "create", "--role", "voter", "--json"]).await;
-    let server = site.realm.node(via).unwrap().health.clone();
-    let free = ports::block(2).unwrap();
-    let own = format!("127.0.0.1:{free}");
-    let peers = format!("127.0.0.1:{}", free + 1);
-    let token = token["token"].as_str().unwrap();
-    let join = ["join", "--name", "late", "--site-address", &own, "--cluster-address", &peers];
-    let join = [&join[..], &["--server", &server, "--token", token]].concat();
+    let join = site.join_command(via, "voter", ports::block(2).unwrap()).await;
+    let join = words(&join);
     let refusal = site.refusal(&old, 9, &join).await;
     assert!(refusal.contains("PQ-PROGRAM-TOO-OLD"), "{refusal}");
     site.run_cli(&new, 9, &join).await.unwrap();

@@ -29,7 +29,7 @@ async fn build(published: &str, to: &Path) -> String {
     let list = to.with_extension("txt");
     std::fs::write(&list, published).unwrap();
     let mut command = Command::new(cluster::binary().unwrap());
-    command.args(["breaches", "build"]).arg(&list).arg("--to").arg(to);
+    command.args(["password", "breach", "build"]).arg(&list).arg("--out").arg(to);
     let output = command_line::run(command, "passquorum password breach build", None).await.unwrap();
     assert!(output.starts_with("3 passwords in "), "{output}");
     output.lines().last().unwrap().to_owned()

@@ -123,7 +123,7 @@ async fn a_tree_is_exported_edited_planned_applied_and_rolled_back() {
     let applied = demo.on(1, "apply", &tree, &[]).await;
     assert_eq!(applied.code, 0, "an applied tree is the base of the next edit: {}", applied.err);
 
-    let history = demo.config(1, &["history"]).await;
+    let history = demo.config(1, &["revisions"]).await;
     assert_eq!(history.code, 0, "{}", history.err);
     let lines: Vec<_> = history.out.lines().collect();
     assert_eq!(lines.len(), 4, "{}", history.out);

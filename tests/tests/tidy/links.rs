@@ -16,11 +16,6 @@ fn anchor(heading: &str) -> String {
     name.replace(' ', "-")
 }
 
-/// The file that a merged page's note leads to.
-fn moved_to(text: &str) -> Option<&str> {
-    text.split_once("\nMoved to [")?.1.split_once("](")?.1.split(')').next()
-}
-
 /// Why a link of a page leads nowhere, if so.
 fn problem(page: &Page, link: &str) -> Option<&'static str> {
     let (path, heading) = link.split_once('#').unwrap_or((link, ""));
@@ -31,8 +26,6 @@ fn problem(page: &Page, link: &str) -> Option<&'static str> {
         return Some("no such file");
     }
     let text = if heading.is_empty() { return None } else { std::fs::read_to_string(&target).ok()? };
-    let moved = moved_to(&text).and_then(|file| std::fs::read_to_string(target.with_file_name(file)).ok());
-    let text = moved.unwrap_or(text);
     let is_there =
         prose(&text).lines().filter(|line| line.starts_with('#')).any(|line| anchor(line) == heading);
     (!is_there).then_some("no such heading")
@@ -55,8 +48,7 @@ fn every_link_of_a_document_leads_somewhere() {
 #[test]
 fn the_contents_list_every_page() {
     let contents = std::fs::read_to_string(root().join("docs/README.md")).unwrap();
-    let is_listed = |page: &&Page| page.path != "docs/README.md" && moved_to(&page.text).is_none();
-    for Page { path, .. } in pages().iter().filter(is_listed) {
+    for Page { path, .. } in pages().iter().filter(|page| page.path != "docs/README.md") {
         let link = path.strip_prefix("docs/").map_or_else(|| format!("../{path}"), str::to_owned);
         assert!(contents.contains(&format!("]({link})")), "docs/README.md has no link to {link}");
     }
@@ -72,8 +64,8 @@ fn no_line_of_the_contents_has_two_links() {
 
 /// Bookmarks and the messages of released programs name them.
 #[test]
-fn every_released_page_is_there_or_says_where_it_moved() {
+fn every_released_page_is_there() {
     let released = include_str!("released_pages.txt").lines().filter(|line| !line.starts_with('#'));
     let gone: Vec<_> = released.filter(|path| !root().join(path).exists()).collect();
-    assert!(gone.is_empty(), "leave a note as docs/releasing.md says: {gone:?}");
+    assert!(gone.is_empty(), "a released page keeps its name: {gone:?}");
 }

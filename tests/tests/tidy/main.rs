@@ -7,6 +7,7 @@ mod documents;
 mod files;
 mod guard;
 mod labels;
+mod levels;
 mod links;
 mod modules;
 mod named_objects;

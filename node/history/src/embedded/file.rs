@@ -70,7 +70,7 @@ fn init_connection(mut connection: Connection, realm: &[u8]) -> Result<Connectio
             let transaction = connection.transaction()?;
             transaction.execute_batch(include_str!("schema.sql"))?;
             transaction.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
-            transaction.pragma_update(None, "user_version", SCHEMA_VERSION)?;
+            transaction.pragma_update(None, "user_version", SEQ_INDEX_FORMAT)?;
             transaction.commit()?;
             return Ok(connection);
         }
@@ -80,13 +80,14 @@ fn init_connection(mut connection: Connection, realm: &[u8]) -> Result<Connectio
     if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
         return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
     }
+    upgrade_format(&connection)?;
     // The node may have ended between an erasure and its checkpoint.
     checkpoint(&connection)?;
     Ok(connection)
 }
 
 /// A file of release 0.1.0 keeps its format. Its index is part of the table, and a copy of that could fill the disk.
-pub(super) fn upgrade_format(connection: &Connection) -> Result<(), SqliteError> {
+fn upgrade_format(connection: &Connection) -> Result<(), SqliteError> {
     if connection.prepare_cached("SELECT 1 FROM sqlite_schema WHERE name = 'entries_hash'")?.exists([])? {
         let transaction = connection.unchecked_transaction()?;
         transaction.execute_batch(

@@ -16,7 +16,7 @@ CREATE TABLE entries (
     note_digest BLOB,
     seal BLOB NOT NULL
 ) STRICT;
-CREATE UNIQUE INDEX entries_hash ON entries (hash);
+CREATE UNIQUE INDEX entries_seq ON entries (seq, hash);
 CREATE INDEX entries_subject ON entries (subject) WHERE subject IS NOT NULL;
 CREATE INDEX entries_actor ON entries (actor_id) WHERE actor_id IS NOT NULL;
 CREATE INDEX entries_erasures ON entries (subject, time) WHERE event = 'history.erase';

@@ -8,7 +8,6 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 use tempfile::TempDir;
-use tokio::runtime::Handle;
 
 struct Folder(TempDir);
 
@@ -52,43 +51,22 @@ async fn the_embedded_store_conforms() {
     conformance::run(&Folder::new()).await;
 }
 
-/// Stores as a realm at feature level 8 has them.
-struct RaisedFolder(Folder);
-
-impl Bench for RaisedFolder {
-    fn empty(&self) -> Box<dyn HistoryStore> {
-        drop(self.0.empty());
-        let store = EmbeddedStore::new(self.0.file(), keys());
-        tokio::task::block_in_place(|| Handle::current().block_on(store.upgrade_format())).unwrap();
-        Box::new(store)
-    }
-
-    fn tamper(&self, sql: &str) {
-        self.0.tamper(sql);
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_store_of_the_second_format_conforms() {
-    conformance::run(&RaisedFolder(Folder::new())).await;
-}
-
 #[tokio::test]
-async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once() {
+async fn a_file_with_an_index_of_hashes_gets_the_second_format_and_keeps_its_entries_once() {
     let folder = Folder::new();
     let store = folder.empty();
     append(&*store, entries(1..=5)).await;
     let middle = store.rows_after(0, 3).await.unwrap();
     drop(store);
-    // The statement of release 0.1.0.
-    folder.tamper("INSERT INTO entries SELECT * FROM entries WHERE false ON CONFLICT (hash) DO NOTHING");
-    assert_eq!(folder.format(), 1);
+    assert_eq!(folder.format(), 2);
+    folder.tamper(
+        "DROP INDEX entries_seq; CREATE UNIQUE INDEX entries_hash ON entries (hash); PRAGMA user_version = 1",
+    );
 
     for _ in 0..2 {
         let store = EmbeddedStore::new(folder.file(), keys());
-        store.upgrade_format().await.unwrap();
-        assert_eq!(folder.format(), 2);
         assert_eq!(store.append(store.head().await.unwrap(), middle.clone()).await.unwrap(), 0);
+        assert_eq!(folder.format(), 2);
         // With this time, only the index finds the head.
         let head = middle.last().map(|row| StoreHead { at: at(100_000), ..row.head() });
         assert_eq!(store.rows_after_head(head, 9).await.unwrap().len(), 2);
@@ -105,12 +83,11 @@ async fn a_file_of_the_first_release_keeps_its_format() {
         Connection::open(folder.file()).unwrap().query_row(sql, [], |row| row.get(0)).unwrap();
     let table = table.replace(" hash BLOB NOT NULL", " hash BLOB NOT NULL UNIQUE");
     folder.tamper(&format!(
-        "ALTER TABLE entries RENAME TO later; {table}; INSERT INTO entries SELECT * FROM later; DROP TABLE later"
+        "ALTER TABLE entries RENAME TO later; {table}; INSERT INTO entries SELECT * FROM later; DROP TABLE later; PRAGMA user_version = 1"
     ));
     let store = EmbeddedStore::new(folder.file(), keys());
-    store.upgrade_format().await.unwrap();
-    assert_eq!(folder.format(), 1);
     append(&store, entries(3..=5)).await;
+    assert_eq!(folder.format(), 1);
     assert_eq!(all(&store).await, entries(1..=5));
 }
 

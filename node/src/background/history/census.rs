@@ -2,7 +2,6 @@
 
 use super::NodeHistory;
 use passquorum_domain::ports::Consensus as _;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_history::HistoryStore as _;
 use passquorum_history::peer::{self, CensusSummary};
@@ -35,9 +34,6 @@ impl NodeHistory {
 
     fn census_sources(&self) -> Vec<NodeId> {
         let state = self.cluster.local_state();
-        if state.level() < FeatureLevel::TENTH {
-            return Vec::new();
-        }
         let key_holders = state.instances().filter(|node| node.is_active() && node.role.holds_keys());
         key_holders.map(|node| node.id).filter(|id| *id != self.cluster.node_id()).collect()
     }

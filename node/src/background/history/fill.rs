@@ -7,7 +7,6 @@ use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{Consensus as _, Vault};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 use passquorum_history::{EmbeddedStore, EntryRow, HistoryKeys, HistoryStore as _, StoreHead, peer};
@@ -126,24 +125,19 @@ impl HistoryFiller {
             ResumePoint::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
             ResumePoint::After(seq) => seq,
             ResumePoint::Gap => {
-                self.prepare_store(&state).await?;
+                self.check_disk_space()?;
                 match self.copy_batch(&mut copy_state, head.as_ref(), first).await? {
                     FillProgress::Done => head.as_ref().map_or(0, |head| head.seq),
                     progress => return Ok(progress),
                 }
             }
         };
-        self.prepare_store(&state).await?;
+        self.check_disk_space()?;
         *copy_state = CopyState::default();
         let vault = Arc::clone(&self.vault);
         let (built, appended) =
             self.embedded.append_with(head, move |keys| build_rows(&state, after, &*vault, keys)).await?;
         Ok(if built == BATCH_SIZE && appended > 0 { FillProgress::More } else { FillProgress::Done })
-    }
-
-    async fn prepare_store(&self, state: &RealmState) -> Result<()> {
-        self.check_disk_space()?;
-        if state.level() >= FeatureLevel::EIGHTH { self.embedded.upgrade_format().await } else { Ok(()) }
     }
 
     pub(super) fn check_disk_space(&self) -> Result<()> {

@@ -25,7 +25,7 @@ pub struct AccessArgs {
     #[arg(long, value_enum)]
     pub site: SiteRole,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// A group whose members may use the site; can be repeated.
     #[arg(long = "group", value_name = "DN", required = true)]

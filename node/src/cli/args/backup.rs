@@ -26,7 +26,7 @@ pub struct BackupArgs {
     /// Who can open it.
     #[command(flatten)]
     pub seal: SealArgs,
-    /// Include the history, not only the latest 10,000 audit records. Releases before 0.3.0 cannot open such a file.
+    /// Include the history, not only the latest 10,000 audit records.
     #[arg(long)]
     pub history: bool,
 }

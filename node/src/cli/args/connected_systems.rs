@@ -41,7 +41,7 @@ pub struct SetSystemArgs {
     #[arg(long)]
     pub label: String,
     /// The connection to the directory, from `connection set`.
-    #[arg(long = "domain", alias = "connection", value_name = "ALIAS", required_unless_present = "scim_url", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
+    #[arg(long = "domain", value_name = "ALIAS", required_unless_present = "scim_url", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
     pub connection: Option<String>,
     /// The base URL of the SCIM service, without /Users.
     #[arg(long, value_name = "URL")]

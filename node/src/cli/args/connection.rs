@@ -27,7 +27,7 @@ pub struct ConnectionArgs {
     #[arg(long)]
     pub id: Option<uuid::Uuid>,
     /// The domain's short name, usually its NetBIOS name: CORP in CORP\alice.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// The kind of directory: active-directory, openldap, 389 or ad-lds [default: no change; for a new connection,
     /// detected from the first server, else active-directory]
@@ -49,7 +49,7 @@ pub struct ConnectionArgs {
     #[arg(long, value_name = "FILE")]
     pub authorities: PathBuf,
     /// The service account: DN, UPN or DOMAIN\name.
-    #[arg(long = "account", alias = "bind-name")]
+    #[arg(long = "account")]
     pub bind_name: String,
     /// Replicate changes to user accounts at once to the domain controllers of this AD site; can be repeated; '' for
     /// none [default: no change]

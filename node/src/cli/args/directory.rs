@@ -18,7 +18,7 @@ pub enum DirectoryCommand {
         #[command(flatten)]
         output: OutputArgs,
         /// The alias of the domain connection.
-        #[arg(long = "domain", alias = "alias")]
+        #[arg(long = "domain")]
         alias: String,
         /// The DN in the configuration, or the DN that the object had when it was deleted.
         #[arg(value_parser = parse_dn, required_unless_present = "all", conflicts_with = "all")]
@@ -51,7 +51,7 @@ pub struct CheckArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// Check the rights on users below this OU; can be repeated [default: the OUs that the policies serve]
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
@@ -71,7 +71,7 @@ pub struct SelftestArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// The OU for the test's users and groups. The service account needs its usual rights there.
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
@@ -202,9 +202,9 @@ pub struct AccountArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// The service account: DN, UPN or DOMAIN\name [default: the current one]
-    #[arg(long = "account", alias = "bind-name")]
+    #[arg(long = "account")]
     pub bind_name: Option<String>,
 }

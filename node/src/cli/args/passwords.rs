@@ -45,6 +45,6 @@ pub struct AgentSettingsArgs {
     #[command(flatten)]
     pub local: DataDirArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
 }

@@ -67,7 +67,7 @@ pub struct PolicyArgs {
     #[arg(long)]
     pub name: String,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// Apply the policy to the users in and below this OU; can be repeated.
     #[arg(long = "ou", value_name = "DN")]

@@ -24,7 +24,7 @@ pub struct MigrateArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// Also accept profiles that passquorum did not write itself, such as after a restore of the directory. Find out first who
     /// changed them: anyone who can write the attribute may have put a user's earlier profile back.
@@ -42,7 +42,7 @@ pub struct UnregisterArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long = "domain", alias = "alias")]
+    #[arg(long = "domain")]
     pub alias: String,
     /// Whose profiles.
     #[command(flatten)]
@@ -70,7 +70,7 @@ pub struct UserSelectionArgs {
     #[arg(long, value_name = "DN")]
     pub group: Option<String>,
     /// All users below this object, such as an OU.
-    #[arg(long = "ou", alias = "below", value_name = "DN")]
+    #[arg(long = "ou", value_name = "DN")]
     pub below: Option<String>,
 }
 

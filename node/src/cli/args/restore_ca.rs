@@ -7,7 +7,7 @@ use std::path::PathBuf;
 #[derive(Debug, Clone, Args)]
 #[command(group(ArgGroup::new("next_ca").args(["new_ca", "authority_cert"])))]
 pub struct RestoreCaArgs {
-    /// Replace the backup's CA with one that the realm creates. This raises an older backup to feature level 9.
+    /// Replace the backup's CA with one that the realm creates.
     #[arg(long)]
     pub new_ca: bool,
     /// As --new-ca, with the certificate (PEM) of your own CA, such as an intermediate CA of your company.

@@ -18,7 +18,7 @@ pub struct DiagnoseArgs {
     #[arg(long = "name-server", value_name = "IP:PORT", requires = "servers")]
     pub name_servers: Vec<SocketAddr>,
     /// The account to sign in with: DN, UPN or DOMAIN\name. Any account of the domain may read.
-    #[arg(long = "account", alias = "bind-name", requires = "servers")]
+    #[arg(long = "account", requires = "servers")]
     pub bind_name: Option<String>,
     /// A file of mode 0600 whose first line is its password; `-` asks for it.
     #[arg(long, value_name = "FILE", default_value = "-")]

@@ -1,66 +1,22 @@
-//! Rewrites other spellings into those that the help shows, before clap reads them. Former flags are aliases in clap.
+//! Rewrites other spellings into those that the help shows, before clap reads them.
 
 use super::Cli;
 use clap::CommandFactory as _;
 use clap::error::ErrorKind;
 use std::ffi::OsString;
 
-/// The words of an earlier release, and the present ones. The first match counts. Scripts use these, so none is ever removed.
-const FORMER_COMMANDS: &[(&str, &str)] = &[
-    ("access forget-claim", "user forget-claim"),
-    ("breaches", "password breach"),
-    ("computers", "computer"),
-    ("config history", "config revisions"),
-    ("connected-system", "password connected-system"),
-    ("directory points", "directory point"),
+/// Commands that a text of the previous release shows, and their present words. Its flags `--to`, `--file` and `--attribute` are
+/// hidden aliases for the same reason.
+const FORMER_COMMANDS: [(&str, &str); 4] = [
+    ("breaches build", "password breach build"),
+    ("directory points list", "directory point list"),
     ("drill", "realm drill"),
-    ("factors", "factor"),
-    ("history erase", "user erase-history"),
-    ("keys", "key"),
-    ("methods clear", "user clear-objection"),
-    ("methods first-password", "user first-password"),
-    ("methods list", "user methods"),
-    ("methods passcode", "user passcode"),
-    ("methods remove", "user remove-method"),
-    ("methods report", "report methods"),
-    ("methods show", "user methods"),
-    ("methods withdraw-passcode", "user withdraw-passcode"),
-    ("offline", "key offline"),
-    ("passwords explain", "user password-rules"),
-    ("passwords", "password"),
-    ("person erase", "user erase"),
-    ("person show", "user data"),
-    ("policy explain", "user policy"),
-    ("profiles import", "user import-profiles"),
-    ("profiles list", "report show served-users"),
-    ("profiles migrate", "user migrate-profiles"),
-    ("profiles show", "user show"),
-    ("profiles unregister", "user unregister"),
-    ("recover", "realm recover"),
-    ("rejoin", "node rejoin"),
-    ("replace", "node replace"),
-    ("reports", "report"),
-    ("restore", "backup restore"),
-    ("rollback accept", "realm accept-rollback"),
-    ("safeguards", "config safeguards"),
-    ("spe diagnose", "computer diagnose"),
-    ("tasks", "realm task"),
-    ("webhooks", "config webhook"),
-    ("workflows", "policy workflow"),
-];
-
-/// These lead only to the help of the new group, so that `methods erase` does not become `user erase`.
-const FORMER_GROUPS: [(&str, &str); 5] = [
-    ("methods", "user"),
-    ("person", "user"),
-    ("profiles", "user"),
-    ("rollback", "realm"),
-    ("spe", "computer"),
+    ("passwords agent-settings", "password agent-settings"),
 ];
 
 /// The first word is the program's name.
 #[must_use]
-pub fn normalize(mut words: Vec<OsString>) -> Vec<OsString> {
+pub(crate) fn normalize(mut words: Vec<OsString>) -> Vec<OsString> {
     move_json_to_end(&mut words);
     let start = command_start(&words);
     if words.get(start).is_some_and(|word| word == "user") {
@@ -73,19 +29,13 @@ pub fn normalize(mut words: Vec<OsString>) -> Vec<OsString> {
         });
         return if is_show { show } else { words };
     }
-    let mut command = words.split_off(start);
-    let find = |table: &'static [(&str, &str)]| {
-        table.iter().find(|(old, _)| {
-            old.split(' ').enumerate().all(|(at, word)| command.get(at).is_some_and(|typed| typed == word))
-        })
+    let is_typed = |old: &str| {
+        (start..).zip(old.split(' ')).all(|(at, word)| words.get(at).is_some_and(|typed| typed == word))
     };
-    if let Some((old, new)) = find(FORMER_COMMANDS) {
-        command.splice(..old.split(' ').count(), new.split(' ').map(OsString::from));
-    } else if let Some((_, new)) = find(&FORMER_GROUPS) {
-        command.retain(|word| word == "-h" || word == "--help" || word == "help");
-        command.insert(0, new.into());
+    if let Some((old, new)) = FORMER_COMMANDS.iter().find(|(old, _)| is_typed(old)) {
+        words.splice(start..start + old.split(' ').count(), new.split(' ').map(OsString::from));
     }
-    [words, command].concat()
+    words
 }
 
 /// Only the commands that can print JSON declare the flag, so it cannot be a global one.
@@ -97,15 +47,15 @@ fn move_json_to_end(words: &mut Vec<OsString>) {
     }
 }
 
-/// The position after the `--api-…` options and `help`.
+/// The position after the `--api-…` options.
 fn command_start(words: &[OsString]) -> usize {
     let mut at = 1;
     while let Some(word) = words.get(at).map(|word| word.to_string_lossy())
-        && (word.starts_with("--api-") || word == "help")
+        && word.starts_with("--api-")
     {
-        at += if word == "help" || word.contains('=') { 1 } else { 2 };
+        at += if word.contains('=') { 1 } else { 2 };
     }
-    at.min(words.len())
+    at
 }
 
 #[cfg(test)]
@@ -121,20 +71,32 @@ mod tests {
     #[test]
     fn only_the_command_and_the_json_flag_are_rewritten() {
         for (typed, expected) in [
-            ("methods list keys", "user methods keys"),
+            ("breaches build drill", "password breach build drill"),
             (
-                "--json --api-token-file keys --api-url=x keys list",
-                "--api-token-file keys --api-url=x key list --json",
+                "--json --api-token-file drill --api-url=x directory points list",
+                "--api-token-file drill --api-url=x directory point list --json",
             ),
-            ("policy show keys", "policy show keys"),
+            ("policy show drill", "policy show drill"),
             ("--json policy show -- --json", "policy show --json -- --json"),
             ("user alice --help", "user show alice --help"),
             ("user erase --help", "user erase --help"),
-            ("help replace", "help node replace"),
-            ("methods erase alice --yes", "user"),
             ("--api-url", "--api-url"),
         ] {
             assert_eq!(normalized(typed), expected);
+        }
+    }
+
+    #[test]
+    fn the_spellings_in_the_texts_of_the_previous_release_are_accepted() {
+        for line in [
+            "breaches build list --to file",
+            "directory delegate --form 389 --account uid=a --ou ou=b --attribute info",
+            "directory points list",
+            "drill kill-leader --live --yes --json",
+            "passwords agent-settings --domain CORP",
+            "report show resets --file resets.csv",
+        ] {
+            Cli::from_arguments(std::iter::once("passquorum").chain(line.split(' '))).unwrap();
         }
     }
 

@@ -11,6 +11,5 @@ pub enum UpgradeCommand {
     Status(OutputArgs),
     /// Raise the realm to the next feature level, once every node supports it. Nodes can then no longer run the
     /// previous release.
-    #[command(alias = "finalize")]
     Finalise(OutputArgs),
 }

@@ -76,9 +76,8 @@ async fn record_completion(client: &LocalClient, file: Result<BackupSummary, Cli
     };
     match result {
         Ok(_) => {}
-        // An older node, or a realm below feature level 9, keeps no such record.
-        Err(ClientError::Refused(problem))
-            if problem.status == 404 || problem.code == ErrorCode::UpgradeUnfinished.as_str() => {}
+        // A realm below the floor can be backed up, but cannot record it.
+        Err(ClientError::Refused(problem)) if problem.code == ErrorCode::UpgradeUnfinished.as_str() => {}
         Err(error) => eprint_line(&format!("warning: the realm has not recorded this backup: {error}")),
     }
 }
@@ -104,7 +103,7 @@ pub(super) async fn download_sealed(
     }
     let target = open_file::choose_recipient(seal)?;
     let recipient = target.recipient.to_string();
-    // An earlier release refuses a field that it does not know.
+    // The export of a configuration refuses the field.
     let body = if with_history {
         json!({ "recipient": recipient, "history": true })
     } else {

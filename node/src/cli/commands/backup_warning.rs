@@ -10,7 +10,7 @@ use std::io::{IsTerminal as _, stderr, stdin};
 /// Reading it needs no majority.
 pub(super) const LOCAL_STATUS_PATH: &str = "/api/v1/backups/schedule?consistency=local";
 
-/// A node of an earlier release has none. The command itself reports other failures.
+/// The command itself reports a failure.
 async fn fetch_status(output: &OutputArgs) -> Option<BackupStatus> {
     LocalClient::new(data_dir(&output.local.dir).ok()?).get(LOCAL_STATUS_PATH).await.ok()
 }

@@ -1,4 +1,4 @@
-//! `breaches`: builds and searches the file in which nodes look up breached passwords.
+//! `password breach`: builds and searches the file in which nodes look up breached passwords.
 
 use super::{CliError, CliExitCode, eprint_line, escape_controls, print_line, print_result, secret_input};
 use crate::breaches::{BreachFile, ListFormat, build, check_export};

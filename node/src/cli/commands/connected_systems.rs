@@ -1,4 +1,4 @@
-//! `connected-system`: sets up and checks the systems that get users' new passwords. The node seals a token
+//! `password connected-system`: sets up and checks the systems that get users' new passwords. The node seals a token
 //! before it proposes the change.
 
 use super::objects::ObjectKind;

@@ -63,7 +63,6 @@ pub(super) async fn run(args: ConnectionArgs) -> Result<(), CliError> {
     Ok(())
 }
 
-/// Prints nothing for a node of an earlier release, which lacks the route.
 pub(super) async fn warn_of_password_expiry(client: &LocalClient, id: ConnectionId) {
     let path = format!("{ROUTE_PATH}/{id}/password-expiry");
     if let Ok(Some(notice)) = client.get::<Option<Finding>>(&path).await {
@@ -149,31 +148,20 @@ fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
     let sites = (!args.push_sites.is_empty()).then_some(sites);
     let groups: Vec<_> = args.protected_groups.iter().filter(|group| !group.is_empty()).collect();
     let groups = (!args.protected_groups.is_empty()).then_some(groups);
-    let mut ldaps = json!({
+    let ldaps = json!({
         "servers": servers,
         "base": base,
         "authorities": ca_pem,
         "bind_name": bind_name,
         "bind_password": password,
         "push_sites": sites,
+        "kind": args.kind,
+        "passwords_only": args.passwords_only,
+        "protected_groups": groups,
+        "user_filter": args.user_filter,
+        "disabled_filter": args.disabled_filter,
+        "client_certificate": args.client_certificate,
     });
-    // A node of an earlier release refuses these fields, so they are sent only if given.
-    let optional_fields = [
-        ("kind", json!(args.kind)),
-        ("passwords_only", json!(args.passwords_only)),
-        ("protected_groups", json!(groups)),
-        ("user_filter", json!(args.user_filter)),
-        ("disabled_filter", json!(args.disabled_filter)),
-        ("client_certificate", json!(args.client_certificate)),
-    ]
-    .into_iter();
-    if let Some(fields) = ldaps.as_object_mut() {
-        fields.extend(
-            optional_fields
-                .filter(|(_, value)| !value.is_null())
-                .map(|(name, value)| (name.to_owned(), value)),
-        );
-    }
     json!({
         "alias": alias,
         "profile_attribute": profile_attribute.as_deref().unwrap_or(args.kind.unwrap_or_default().default_profile_attribute()),

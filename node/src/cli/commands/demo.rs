@@ -109,7 +109,7 @@ fn lock_pid_file(dir: &Path) -> Result<PidFile, CliError> {
     })
 }
 
-/// Fails if nodes of another demo are still running, because that demo was killed or belongs to an earlier release.
+/// Fails if nodes of another demo are still running, because that demo was killed.
 fn ensure_not_running(dir: &Path, fleet: &NodeFleet) -> Result<(), CliError> {
     let running: Vec<_> = fleet.nodes().iter().filter_map(DemoNode::pid).map(|pid| pid.to_string()).collect();
     if running.is_empty() {
@@ -160,10 +160,7 @@ pub(super) async fn start_nodes(fleet: &mut NodeFleet) -> Result<String, CliErro
     }
     let voters = fleet.nodes().into_iter().filter(|node| node.role == NodeRole::Voter).count();
     wait_until_all_vote(&client, voters).await?;
-    // The demo of an earlier release has not been upgraded.
-    let level = client.get::<ClusterStatus>("/api/v1/status").await?.level;
-    let scopes: Vec<_> = ApiScope::ALL.into_iter().filter(|scope| scope.required_level() <= level).collect();
-    let scopes = json!({ "name": "demo", "scopes": scopes });
+    let scopes = json!({ "name": "demo", "scopes": ApiScope::ALL });
     extract_token(client.post("/api/v1/api-tokens", &scopes).await?)
 }
 

@@ -15,13 +15,12 @@ enum ExplainResult {
     One {
         dn: String,
         domain: String,
-        standing: Option<SummaryText>,
+        standing: SummaryText,
         policies: Vec<ExplainedPolicy>,
-        verdict: Option<VerdictText>,
+        verdict: VerdictText,
     },
 }
 
-/// A node of an earlier release sends none.
 #[derive(Deserialize)]
 struct SummaryText {
     text: String,
@@ -61,9 +60,7 @@ pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
         )),
         ExplainResult::One { dn, domain, standing, policies, verdict } => {
             print_line(&format!("{} in {}", escape_controls(&dn), escape_controls(&domain)))?;
-            if let Some(standing) = standing {
-                print_line(&format!("standing: {}", escape_controls(&standing.text)))?;
-            }
+            print_line(&format!("standing: {}", escape_controls(&standing.text)))?;
             for (position, policy) in (1..).zip(&policies) {
                 print_line(&format!(
                     "{position}. {}: {}",
@@ -74,11 +71,10 @@ pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
             if !policies.iter().any(|policy| policy.serves) {
                 print_line("no policy serves this user")?;
             }
-            let Some(VerdictText { text, invitation }) = verdict else { return Ok(()) };
-            if let Some(invitation) = invitation {
+            if let Some(invitation) = verdict.invitation {
                 print_line(&escape_controls(&invitation))?;
             }
-            print_line(&escape_controls(&text))
+            print_line(&escape_controls(&verdict.text))
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. The node seals
+//! `factor`: enters the secrets that a tree of files cannot hold, and prints templates of providers. The node seals
 //! a secret before it proposes the change.
 
 use super::objects::ObjectKind;

@@ -24,8 +24,8 @@ use std::io::{IsTerminal as _, stderr, stdout};
 /// The configuration as this host's node has it. Reading it needs no majority.
 pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
 
-/// A default question up to release 0.2. A script may add a policy and then import answers to it, which name it by its text.
-const FORMER_DEFAULT_QUESTION: &str = "What is the middle name of your oldest cousin?";
+/// Only `policy add` adds this question. Files of answers to import name it by its text.
+const COUSIN_QUESTION: &str = "What is the middle name of your oldest cousin?";
 
 /// What a realm still lacks, and the command that adds it.
 pub(super) struct NextStep {
@@ -87,11 +87,7 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     };
     let mut policy = default_policy::build(&name, scope, &SystemEntropy);
     let question_id = QuestionId(random_uuid(&SystemEntropy));
-    policy.qa.questions.push(SecurityQuestion::new(
-        question_id,
-        QuestionKind::Optional,
-        FORMER_DEFAULT_QUESTION,
-    ));
+    policy.qa.questions.push(SecurityQuestion::new(question_id, QuestionKind::Optional, COUSIN_QUESTION));
     let helpdesk_dns = parse_dn_list("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();

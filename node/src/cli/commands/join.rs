@@ -144,7 +144,7 @@ pub(super) async fn join_with(
     };
     let mut errors = Vec::new();
     for server in servers {
-        let failure = match join_client::join(server, &parsed, &request, config.engine).await {
+        let failure = match join_client::join(server, &parsed, &request).await {
             Ok(grant) => {
                 config.data.create()?;
                 let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection };

@@ -1,4 +1,4 @@
-//! `keys`: shows, replaces and deletes the realm's data keys, and replaces its CA.
+//! `key`: shows, replaces and deletes the realm's data keys, and replaces its CA.
 
 mod rotate_ca;
 

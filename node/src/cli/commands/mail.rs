@@ -46,8 +46,9 @@ async fn list_servers(output: &OutputArgs) -> Result<(), CliError> {
         let servers: Vec<Value> = servers.collect();
         let EmailSettings { sender, sender_name, administrators, language, .. } = &*settings;
         let summary = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
-            "administrators": administrators, "language": language });
-        return print_line(&with_limits(summary, settings.max_per_minute, settings.max_per_day).to_string());
+            "administrators": administrators, "language": language,
+            "max_per_minute": settings.max_per_minute, "max_per_day": settings.max_per_day });
+        return print_line(&summary.to_string());
     }
     let mut out = format!("from {} <{}>", settings.sender_name, settings.sender);
     for server in &settings.servers {
@@ -63,16 +64,6 @@ async fn list_servers(output: &OutputArgs) -> Result<(), CliError> {
         out.extend(limit.map(|limit| format!("\nlimit per {period}: {limit}")));
     }
     print_line(&out)
-}
-
-/// Adds only the limits that are set, since nodes of feature level 9 refuse these fields.
-fn with_limits(mut settings: Value, per_minute: Option<u32>, per_day: Option<u32>) -> Value {
-    for (name, limit) in [("max_per_minute", per_minute), ("max_per_day", per_day)] {
-        if let (Some(limit), Value::Object(fields)) = (limit, &mut settings) {
-            fields.insert(name.to_owned(), limit.into());
-        }
-    }
-    settings
 }
 
 /// Splits a server into host and port. An IPv6 address with a port has brackets.
@@ -102,12 +93,7 @@ async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
     let login = match &args.user {
         Some(user) => {
             let password = secret_input::read_line("The account's password, then Enter (it is not shown):")?;
-            let mut login = json!({ "user": user, "password": password.expose_secret() });
-            // Nodes of feature level 6 refuse this field, so it is sent only when it is set.
-            if let (Some(client), Value::Object(fields)) = (oauth_client(args), &mut login) {
-                fields.insert("oauth".to_owned(), serde_json::to_value(client)?);
-            }
-            login
+            json!({ "user": user, "password": password.expose_secret(), "oauth": oauth_client(args) })
         }
         None => Value::Null,
     };
@@ -120,8 +106,9 @@ async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
     }
     let SetMailArgs { sender, sender_name, administrators, language, .. } = args;
     let body = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
-        "administrators": administrators, "language": language });
-    let body = Zeroizing::new(with_limits(body, args.max_per_minute, args.max_per_day).to_string());
+        "administrators": administrators, "language": language,
+        "max_per_minute": args.max_per_minute, "max_per_day": args.max_per_day });
+    let body = Zeroizing::new(body.to_string());
     let client = client(&args.output)?;
     let config: Value = client.get("/api/v1/config").await?;
     let revision = format!("\"{}\"", config.get("revision").and_then(Value::as_u64).unwrap_or_default());

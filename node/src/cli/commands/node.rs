@@ -20,7 +20,6 @@ use crate::host::pid_file::PidFile;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use http::Method;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::types::{LeaderTransferResponse, NodeResponse, RenewCertificateResponse};
 use passquorum_sites_engine::nodes::{demotion_warning, switch_warnings};
@@ -129,7 +128,7 @@ async fn switch_voter(args: SwitchArgs) -> Result<(), CliError> {
         .change(Method::POST, &format!("/switch?force={force}"), Vec::new(), "made the only voter")
         .await;
     let Err(mut error) = result else { return Ok(()) };
-    let status = fetch_status(&local).await.ok().filter(|status| status.cluster.level >= FeatureLevel::NINTH);
+    let status = fetch_status(&local).await.ok();
     let hint = status.and_then(|status| switch_advice::half_done_hint(&status.cluster.members, to));
     if let Some(hint) = hint {
         error.message.push('\n');

@@ -164,7 +164,7 @@ impl ObjectKind {
     }
 }
 
-/// Writes to standard error, so that scripts read the same output. An older node lacks the route.
+/// Writes to standard error, so that scripts read the same output.
 async fn print_renames(output: &OutputArgs, shown: &str) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let renames: BTreeMap<String, String> = client.get("/api/v1/directory/renames").await.unwrap_or_default();

@@ -1,4 +1,4 @@
-//! `computers` and `offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
+//! `computer` and `key offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
 
 use super::{CliError, CliExitCode, data_dir, format_date, print_response};
 use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArgs, RetireOfflineKeyArgs};

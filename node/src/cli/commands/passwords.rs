@@ -1,4 +1,4 @@
-//! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
+//! `password`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
 use super::objects::ObjectKind;
 use super::{CliError, CliExitCode, data_dir, escape_controls, find_connection, print_line, print_response};

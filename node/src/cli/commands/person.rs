@@ -1,4 +1,4 @@
-//! `person`: shows and erases what the realm holds about a person.
+//! `user data` and `user erase`: show and erase what the realm holds about a person.
 
 use super::{
     CliError, confirm, data_dir, eprint_line, escape_controls, format_date, print_response, print_warnings,

@@ -6,7 +6,7 @@ use crate::cli::args::PolicyAuditArgs;
 use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{Clock as _, ClusterStatus};
+use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::table::{AttackRow, AttackTable};
 use passquorum_sites_engine::configuration::attack_paths::{AttackPath, AttackPathAnalysis, PolicyAudit};
 use serde_json::json;
@@ -17,8 +17,7 @@ const STAFF_ADVICE: &str = ". For administrators and operators without a strong 
 pub(super) async fn run(PolicyAuditArgs { output, check, steps }: &PolicyAuditArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
-    let mut analysis = AttackPathAnalysis::new(&config, level, SystemClock.now());
+    let mut analysis = AttackPathAnalysis::new(&config, SystemClock.now());
     let audits: Vec<_> = config.policies.iter().map(|policy| analysis.audit(policy)).collect();
     if output.json {
         print_line(&json!({ "policies": audits }).to_string())?;

@@ -1,4 +1,4 @@
-//! `profiles`: tasks for many profiles at once. The node does the work, and this command shows the progress.
+//! The commands of `user` for many profiles at once. The node does the work, and this command shows the progress.
 
 mod answers_file;
 mod code_page;

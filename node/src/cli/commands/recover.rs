@@ -7,7 +7,7 @@
 
 use super::ownership::owned_data_dir;
 use super::running_realm::{self, RunningRealm};
-use super::{CliError, confirm, data_dir, eprint_line, losses, print_line};
+use super::{CliError, confirm, data_dir, eprint_line, losses, print_line, print_note};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
 use crate::host::env::NodeEnv;
@@ -59,9 +59,13 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     }
     confirm_loss(args, &survivor.state)?;
     let mark_notice = epoch_mark::describe_effect(&survivor.state);
+    let raise_notice = epoch::describe_raise(survivor.state.level());
     let summary = recover(&data, &keys, &folder, &env, survivor, &instance, args.keep_recovery_codes).await?;
     last_stop::clear(&data);
     drop(claim);
+    if let Some(notice) = raise_notice {
+        print_note(args.output.json, &notice)?;
+    }
     if args.output.json {
         let result = json!({
             "node": node,
@@ -170,7 +174,6 @@ async fn find_objection(
     };
     let is_removed = proven.as_ref().is_some_and(|realm| realm.answer == ProbeAnswer::Removed);
     match proven.as_ref().map(describe).or_else(|| describe_supersession(data)) {
-        // Scripts of earlier releases recover voters, so those get only a warning.
         Some(objection) if is_removed || role == NodeRole::SiteLearner => {
             Err(failed(format!("{objection}. Nothing was changed")))
         }

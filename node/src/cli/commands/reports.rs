@@ -1,4 +1,4 @@
-//! `reports`: lists the reports, prints one, or saves it as a file.
+//! `report`: lists the reports, prints one, or saves it as a file.
 
 use super::{CliError, data_dir, eprint_line, escape_controls, print_line, print_response};
 use crate::cli::args::{ReportArgs, ReportsCommand};
@@ -30,16 +30,10 @@ pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
 
 async fn run_report(args: ReportArgs) -> Result<(), CliError> {
     let ReportArgs { output, report, from, to, policy, domain, ou, user, action, words, file } = args;
-    let mut request = json!({
+    let request = json!({
         "report": report, "from": from, "to": to, "policy": policy, "domain": domain, "unit": ou, "name": user, "action": action,
-        "file": file.as_deref().map(file_format).transpose()?,
+        "words": words, "file": file.as_deref().map(file_format).transpose()?,
     });
-    // A node below release 0.3 refuses the field.
-    if let Some(words) = words
-        && let Some(fields) = request.as_object_mut()
-    {
-        fields.insert("words".to_owned(), words.into());
-    }
     let mut download =
         LocalClient::new(data_dir(&output.local.dir)?).stream_post("/api/v1/reports/run", &request).await?;
     let mut body = Vec::new();
@@ -75,7 +69,7 @@ fn file_format(file: &Path) -> Result<&'static str, CliError> {
     let matches_extension =
         |format: &&str| file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(format));
     let unknown =
-        || CliError::usage(format!("--file {}: use a name that ends with .csv or .xlsx", file.display()));
+        || CliError::usage(format!("--out {}: use a name that ends with .csv or .xlsx", file.display()));
     ["csv", "xlsx"].into_iter().find(matches_extension).ok_or_else(unknown)
 }
 

@@ -18,7 +18,6 @@ use crate::realm::epoch_mark::{self, EpochMark};
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::apply::{ApiTokenHandling, FirstNode, NewEpoch};
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_history::{EmbeddedStore, HistoryKeys};
 use passquorum_raft::{LogEnd, RecoveredState};
 use std::fs::File;
@@ -46,8 +45,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
             "a backup with a history cannot be read from a pipe; save it to a file, and restore that",
         ));
     }
-    let allowed = config.engine.map_or(Ok(()), |engine| engine.check(state.level()));
-    allowed.map_err(|error| CliError::usage(error.to_string()))?;
+    let raise_notice = epoch::describe_raise(state.level());
 
     let env = NodeEnv::system()?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
@@ -78,10 +76,8 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let number = epoch::next_number(header.epoch, at);
     let node = state.begin_epoch(NewEpoch { epoch: number, founder, at, index: header.index })?;
     let mut notices = restore_ca::choose(&args.ca, &mut state, node, &keys.wrap, &keyring, &env)?;
-    if let Some(zone) = config.initial_zone.clone()
-        && !state.place_founder(node, zone, at)
-    {
-        note("--zone is ignored below feature level 9; after the upgrade run: passquorum node set-zone")?;
+    if let Some(zone) = config.initial_zone.clone() {
+        state.place_founder(node, zone, at);
     }
     let csr = keys.signing_request()?;
     let subject = CertificateSubject {
@@ -110,9 +106,6 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
             CliError::failed(format!("cannot restore the history: {error}; empty {dir} and restore again"))
         };
         let store = EmbeddedStore::new(config.data.history_file(), history_keys);
-        if state.level() >= FeatureLevel::EIGHTH {
-            store.upgrade_format().await.map_err(|error| history_error(&error))?;
-        }
         let input = BufReader::new(File::open(&args.file).map_err(|error| history_error(&error))?);
         let restored = Backup::restore_history(input, &wrap_key, &manifest, &store).await;
         restored.map_err(|error| history_error(&error))?;
@@ -143,7 +136,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     if let Some(entries) = history_entries {
         note(&format!("the history is restored, with {entries} entries"))?;
     }
-    notices.into_iter().try_for_each(note)?;
+    notices.into_iter().chain(raise_notice.as_deref()).try_for_each(note)?;
     if !args.test {
         note(NEW_KEY_NOTICE)?;
     }

@@ -11,7 +11,6 @@ use passquorum_domain::ports::{Vault as _, VaultError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::ca_rotation::SealedCa;
 use passquorum_domain::state::command::{Action, NewWraps};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -47,11 +46,6 @@ pub(super) fn choose(
     }
     let context = ca_key_context(realm.id);
     let mut notices = vec![NEW_CA_NOTICE];
-    // A lower level cannot keep the former CA, which agents and workflow files need.
-    if state.level() < FeatureLevel::NINTH {
-        epoch::raise_level(state, FeatureLevel::NINTH, founder, now, env.entropy.as_ref())?;
-        notices.push("the realm is raised to feature level 9, so nodes of earlier releases cannot join it");
-    }
     if is_stolen {
         replace_data_key(state, founder, wrap_key, keyring, env)?;
         notices.push(STOLEN_NOTICE);

@@ -1,8 +1,8 @@
-//! `safeguards`: lists the recommended safeguards, and turns them on after a review.
+//! `config safeguards`: lists the recommended safeguards, and turns them on after a review.
 
 use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_response};
 use crate::cli::args::SafeguardsArgs;
-use crate::cli::client::{ClientError, LocalClient};
+use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::SafeguardsResponse;
@@ -20,15 +20,7 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
             Ok(render(&keep_chosen(response, args)))
         })
     };
-    let list: Value = match client.get(API_PATH).await {
-        // A node without a realm answers with the same code.
-        Err(ClientError::Refused(problem)) if problem.to_string().contains("no such path") => {
-            return Err(CliError::failed(
-                "this node runs an older release, which has no list of safeguards; upgrade and restart it first",
-            ));
-        }
-        result => result?,
-    };
+    let list: Value = client.get(API_PATH).await?;
     if !args.apply {
         return print(list, render_list);
     }

@@ -1,4 +1,4 @@
-//! `spe`: diagnoses what a legacy client at the logon screen would find.
+//! `computer diagnose`: diagnoses what a legacy client at the logon screen would find.
 
 use super::{CliError, CliExitCode, escape_controls, input_file, print_line, secret_input};
 use crate::cli::args::DiagnoseArgs;

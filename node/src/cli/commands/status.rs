@@ -11,12 +11,11 @@ use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{MemberRole, MemberStatus};
-use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, has_shared_names};
+use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity};
 use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_raft::PeerIdentity;
 use serde::Deserialize;
 use serde_json::json;
@@ -119,8 +118,7 @@ fn outage_exit_code(error: &ClientError) -> CliExitCode {
 fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
     let mut status = serde_json::to_value(node_status)?;
     if let Some(status) = status.as_object_mut() {
-        let shared =
-            has_shared_names(&node_status.cluster).then(|| ROLE_PER_NETWORK.map(PeerIdentity::shared_name));
+        let shared = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
         status.insert("load_balancer_names".to_owned(), json!(shared));
     }
     Ok(status.to_string())
@@ -198,16 +196,12 @@ fn render(node_status: &NodeStatus) -> String {
         }
     }
     let _ = write!(out, "\n{}", describe_spare_voters(status));
-    if level >= FeatureLevel::NINTH {
-        let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
-    }
-    if has_shared_names(status) {
-        let [inner, dmz] = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
-        let _ = write!(
-            out,
-            "\nload balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)"
-        );
-    }
+    let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
+    let [inner, dmz] = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
+    let _ = write!(
+        out,
+        "\nload balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)"
+    );
     if let Some(connected_voters) = connected_voters {
         let connected_voters: Vec<String> = connected_voters.iter().map(ToString::to_string).collect();
         let connected_voters =
@@ -238,27 +232,27 @@ fn render(node_status: &NodeStatus) -> String {
 }
 
 /// The address that identifies a member: its site URL, or its host if all members share the URL of a load balancer.
-/// Nodes of feature level 6 report only the URL.
 fn member_address<'a>(member: &'a MemberStatus, members: &[MemberStatus]) -> &'a str {
     let shared = members.iter().filter(|other| other.site_url == member.site_url).count() > 1;
-    if shared && !member.cluster_address.is_empty() { &member.cluster_address } else { &member.site_url }
+    if shared { &member.cluster_address } else { &member.site_url }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::projections::findings::FindingCode;
 
     /// A node's status with these members and further fields.
     fn node_status(members: &serde_json::Value, others: &serde_json::Value) -> NodeStatus {
         let mut answer = json!({
             "node": 1, "leader": 1, "term": 1, "revision": 0, "quorum": true, "checked": null, "clock_ahead_ms": null,
-            "clock_fit": true, "takes_part": true, "level": 7, "members": members,
+            "clock_fit": true, "takes_part": true, "level": 11, "members": members,
             "log": { "last": 0, "durable": 0, "snapshot": 0, "purged": 0 },
-            "mirror": { "state": "off" }, "certificates": {}, "site_certificate": null,
+            "mirror": { "state": "off" }, "points": { "state": "off" }, "certificates": {}, "site_certificate": null,
         });
         let others = others.as_object().unwrap().clone();
         answer.as_object_mut().unwrap().extend(others);
-        findings::complete_older_status(serde_json::from_value(answer).unwrap())
+        serde_json::from_value(answer).unwrap()
     }
 
     #[test]
@@ -274,26 +268,15 @@ mod tests {
     }
 
     #[test]
-    fn the_verdict_of_an_older_node_is_unknown() {
-        assert!(render(&node_status(&json!([]), &json!({}))).starts_with("It is not known"));
-    }
-
-    #[test]
-    fn exit_code_matches_the_printed_status() {
-        let member = |id: u64, answers: bool| {
-            json!({ "id": id, "name": format!("n{id}"), "role": "voter", "leader": id == 1, "site_url": "https://pw.corp.example",
-                    "applied": 9, "lag": 0, "answers": answers })
+    fn exit_code_follows_the_worst_finding() {
+        let code = |severities: &[Severity]| {
+            let finding =
+                |severity| Finding::new(FindingCode::Other, "what", "remedy").with_severity(severity);
+            check_exit_code(&severities.iter().copied().map(finding).collect::<Vec<_>>()).code()
         };
-        let expiry = |voters: &[bool], others| {
-            let members: Vec<_> = (1..).zip(voters).map(|(id, answers)| member(id, *answers)).collect();
-            check_exit_code(&node_status(&json!(members), &others).findings).code()
-        };
-        let well = json!({});
-        assert_eq!(expiry(&[true, true, true], well.clone()), 0);
-        assert_eq!(expiry(&[true], well.clone()), 0, "a note is no warning");
-        assert_eq!(expiry(&[true, true, false], well), 1);
-        assert_eq!(expiry(&[true, false, false], json!({ "quorum": false })), 2);
-        assert_eq!(expiry(&[true, true, true], json!({ "breached_passwords": { "missing": "no file" } })), 2);
+        assert_eq!([code(&[]), code(&[Severity::Note])], [0, 0]);
+        assert_eq!(code(&[Severity::Warning, Severity::Note]), 1);
+        assert_eq!(code(&[Severity::Bad, Severity::Warning]), 2);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! `tasks`: shows and starts the daily tasks, and confirms leavers.
+//! `realm task`: shows and starts the daily tasks, and confirms leavers.
 
 use super::table::format_table;
 use super::{CliError, data_dir, escape_controls, print_line};

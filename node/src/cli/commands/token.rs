@@ -1,4 +1,4 @@
-//! `token`: creates, lists and revokes tokens. `replace` also creates one.
+//! `token`: creates, lists and revokes tokens. `node replace` also creates one.
 
 use super::first_steps::LOCAL_CONFIG_PATH;
 use super::table::format_table;
@@ -139,25 +139,24 @@ async fn send_revocation(
     id: Uuid,
     with_descendants: bool,
 ) -> Result<Vec<DescendantToken>, ClientError> {
-    let delete = async |kind: &str| {
-        client
-            .send(Method::DELETE, &format!("/api/v1/{kind}/{id}"), &[], Vec::new())
-            .await
-            .map(|_| Vec::new())
+    let delete_join_token = async || {
+        let response =
+            client.send(Method::DELETE, &format!("/api/v1/join-tokens/{id}"), &[], Vec::new()).await;
+        response.map(|_| Vec::new())
     };
     // Trying a join token as an API token would leave a refusal in the audit log.
     let join_tokens: Vec<Value> = client.get("/api/v1/join-tokens").await.unwrap_or_default();
     if !with_descendants && join_tokens.iter().any(|token| token.get("id") == Some(&json!(id))) {
-        return delete("join-tokens").await;
+        return delete_join_token().await;
     }
-    let is_unknown = |error: &ClientError| matches!(error, ClientError::Refused(problem) if problem.code == ErrorCode::NotFound.as_str());
     let body = json!({ "with_descendants": with_descendants });
     match client.post::<RevokeTokenResponse>(&format!("/api/v1/api-tokens/{id}/revoke"), &body).await {
-        // For a node that still runs release 0.3.0, and for a join token that is not listed.
-        Err(error) if is_unknown(&error) && !with_descendants => match delete("api-tokens").await {
-            Err(error) if is_unknown(&error) => delete("join-tokens").await,
-            result => result,
-        },
+        // It may be a join token that is not listed.
+        Err(ClientError::Refused(problem))
+            if problem.code == ErrorCode::NotFound.as_str() && !with_descendants =>
+        {
+            delete_join_token().await
+        }
         result => Ok(result?.descendants),
     }
 }

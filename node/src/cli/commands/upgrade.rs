@@ -85,7 +85,7 @@ mod tests {
         };
         let known = || LevelSupport::Known { level: FeatureLevel::CURRENT, version: "9.9.9".to_owned() };
         let mut status = UpgradeStatus {
-            level: FeatureLevel::SIXTH,
+            level: FeatureLevel::FLOOR,
             supported: FeatureLevel::CURRENT,
             nodes: vec![node(1, known()), node(2, LevelSupport::Silent)],
         };

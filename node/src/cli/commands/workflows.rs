@@ -1,4 +1,4 @@
-//! `workflows`: exports the workflows of a policy to a signed file, and imports such a file. The node signs and
+//! `policy workflow`: exports the workflows of a policy to a signed file, and imports such a file. The node signs and
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
 use super::config::{WARNING_FAILURE, format_differences};

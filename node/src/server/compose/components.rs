@@ -43,7 +43,7 @@ use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{BreachList, Consensus, DirectoryProvider, ExtensionRunner, MembershipAdmin};
 use passquorum_raft::Cluster;
 use passquorum_sites::api::dmz;
-use passquorum_sites::{Locales, Ports, SiteSettings, Sites};
+use passquorum_sites::{FloorGate, Locales, Ports, SiteSettings, Sites};
 use passquorum_sites_engine::profiles::logon_names::CensusNames;
 use std::sync::Arc;
 use tokio::sync::watch;
@@ -218,6 +218,7 @@ impl NodeComponents<'_> {
             keyring: Arc::clone(self.keyring),
         };
         let notice_ports = ports.clone();
+        let gate = FloorGate::new(ports.clone(), self.site_settings());
         let sites = Sites::new(ports, self.site_settings());
         let clock = Arc::clone(&self.env.clock);
         let engine = sites.self_service();
@@ -254,7 +255,10 @@ impl NodeComponents<'_> {
             controllers,
             history,
         };
-        (NodeRouters { health, public, local: all.merge(local) }, leader_tasks)
+        (
+            NodeRouters { health, public: gate.guard(public), local: gate.guard(all.merge(local)) },
+            leader_tasks,
+        )
     }
 
     /// For a DMZ node: the Self-Service site, whose work the voters do, and the health checks. Only the
@@ -275,7 +279,8 @@ impl NodeComponents<'_> {
         let mut public =
             health::probe_router(Arc::clone(&health)).merge(dmz::restrict_to_monitors(metrics, &ports));
         if self.config.served_sites.contains(&ServedSite::SelfService) {
-            let site = passquorum_sites::dmz_router(ports, self.site_settings(), gateway);
+            let gate = FloorGate::new(ports.clone(), self.site_settings());
+            let site = gate.guard(passquorum_sites::dmz_router(ports, self.site_settings(), gateway));
             public = site.layer(from_fn(close_after_post)).merge(public);
         }
         NodeRouters { health, public, local }

@@ -14,13 +14,35 @@ use crate::background::webhooks::WebhookSender;
 use crate::background::{outcome_streaks, rehearsal, site_probe};
 use crate::host::data_dir::DataDir;
 use crate::host::shutdown::ShutdownSignal;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites::DailyTasks;
 use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::markers::MarkerPublisher;
 use passquorum_sites_engine::self_service::rehearsal::Rehearser;
 use std::sync::Arc;
+use tokio::sync::watch;
 use tokio::task::JoinSet;
+
+/// Runs tasks from the floor on, until the signal to stop.
+pub(super) struct Duties<'a> {
+    pub(super) tasks: &'a mut JoinSet<&'static str>,
+    pub(super) states: watch::Receiver<Arc<RealmState>>,
+    pub(super) stop: &'a ShutdownSignal,
+}
+
+impl Duties<'_> {
+    pub(super) fn spawn(&mut self, name: &'static str, duty: impl Future<Output = ()> + Send + 'static) {
+        let mut states = self.states.clone();
+        let task = async move {
+            if states.wait_for(|state| state.level() >= FeatureLevel::FLOOR).await.is_ok() {
+                duty.await;
+            }
+        };
+        self.tasks.spawn(named_task(name, run_until_stopped(task, self.stop.clone())));
+    }
+}
 
 pub(super) struct LeaderTasks {
     /// Runs whether or not the node leads.
@@ -44,8 +66,7 @@ pub(super) struct LeaderTasks {
 }
 
 impl LeaderTasks {
-    /// Runs the duties until the signal to stop.
-    pub(super) fn spawn(self, tasks: &mut JoinSet<&'static str>, stop: &ShutdownSignal) {
+    pub(super) fn spawn(self, duties: &mut Duties<'_>) {
         let Self {
             epoch_watcher,
             mirror,
@@ -61,26 +82,26 @@ impl LeaderTasks {
             controllers,
             history,
         } = self;
-        tasks.spawn(named_task("the epoch marks", run_until_stopped(epoch_watcher.run(), stop.clone())));
-        tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
-        tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
-        tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
+        duties.spawn("the epoch marks", epoch_watcher.run());
+        duties.spawn("the mirror", mirror.run());
+        duties.spawn("the daily tasks", daily.run());
+        duties.spawn("the backups", backup_scheduler.run());
         let streaks = outcome_streaks::run(notice_ports.clone(), data.clone());
-        tasks.spawn(named_task("the failed requests", run_until_stopped(streaks, stop.clone())));
+        duties.spawn("the failed requests", streaks);
         let sites = site_probe::run(Arc::clone(&notice_ports.consensus), data);
-        tasks.spawn(named_task("the site URLs", run_until_stopped(sites, stop.clone())));
+        duties.spawn("the site URLs", sites);
         let objects = tracking::keep_updated(notice_ports.clone());
-        tasks.spawn(named_task("the groups and OUs", run_until_stopped(objects, stop.clone())));
+        duties.spawn("the groups and OUs", objects);
         let markers = MarkerPublisher::new(notice_ports.clone()).run();
-        tasks.spawn(named_task("the markers", run_until_stopped(markers, stop.clone())));
+        duties.spawn("the markers", markers);
         let notices = notices::keep_updated(notice_ports);
-        tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
-        tasks.spawn(named_task("the rehearsals", run_until_stopped(rehearsal::run(rehearser), stop.clone())));
-        tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));
-        tasks.spawn(named_task("the outside services", run_until_stopped(service_probe.run(), stop.clone())));
-        tasks.spawn(named_task("the webhooks", run_until_stopped(webhook_sender.run(), stop.clone())));
-        tasks.spawn(named_task("the directories", run_until_stopped(prober.run(), stop.clone())));
-        tasks.spawn(named_task("the domain controllers", run_until_stopped(controllers.run(), stop.clone())));
-        tasks.spawn(named_task("the history", run_until_stopped(history.run(), stop.clone())));
+        duties.spawn("the notices", notices);
+        duties.spawn("the rehearsals", rehearsal::run(rehearser));
+        duties.spawn("the mail", email_sender.run());
+        duties.spawn("the outside services", service_probe.run());
+        duties.spawn("the webhooks", webhook_sender.run());
+        duties.spawn("the directories", prober.run());
+        duties.spawn("the domain controllers", controllers.run());
+        duties.spawn("the history", history.run());
     }
 }

@@ -143,8 +143,7 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
 
 fn unreported_finding(member: &MemberStatus) -> Finding {
     let message = format!("{} (node {}) answers, but its findings are unknown.", member.name, member.id);
-    let remedy =
-        "Upgrade the nodes that run an older program. Until then, run passquorum doctor --check on its host.";
+    let remedy = "Run passquorum doctor --check on its host.";
     Finding::new(FindingCode::NodeNotReporting, message, remedy).on(member.id)
 }
 
@@ -209,7 +208,7 @@ fn ca_rotation_finding(state: &RealmState) -> Option<Finding> {
 }
 
 /// Problems of this node's certificates and of its list of breached passwords.
-pub(crate) fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding> {
+fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding> {
     let mut all = early_certificate_findings(status, now);
     all.extend(expired_certificate_finding(status, now));
     if let Some(BreachStatus::Missing(reason)) = &status.breached_passwords {
@@ -262,6 +261,7 @@ mod tests {
     fn status_with(fields: &Value) -> NodeStatus {
         let mut document = json!(status());
         document["mirror"] = json!({ "state": "off" });
+        document["points"] = json!({ "state": "off" });
         document["certificates"] = json!({ "1": 1500 });
         document.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
         serde_json::from_str(&document.to_string()).unwrap()

@@ -16,7 +16,6 @@ use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::webhook::WebhookStatus;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::health_report::Expiry;
 use passquorum_domain::types::time::Timestamp;
 use std::cmp::Reverse;
@@ -253,9 +252,6 @@ fn record_controllers(DomainControllers { domain, status }: &DomainControllers) 
 }
 
 fn record_backups(state: &RealmState, now: Timestamp) {
-    if state.level() < FeatureLevel::NINTH {
-        return;
-    }
     let status = state.backup_status();
     set_gauge("pq_backup_current", u64::from(status.check_current(now).is_ok()));
     for member in &status.nodes {

@@ -1,4 +1,4 @@
-//! `keys rotate-ca` on real nodes.
+//! `key rotate-ca` on real nodes.
 
 use super::{intermediate, write_secret};
 use crate::joined::Joined;
@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 async fn advance(realm: &Realm, options: &[&str], phase: &str, waiting_for: &[u64]) -> Value {
     let dir = realm.data_dir(1);
     let arguments =
-        [&["keys", "rotate-ca", "--json", "--wait", "0", "--dir", dir.as_str()][..], options].concat();
+        [&["key", "rotate-ca", "--json", "--wait", "0", "--dir", dir.as_str()][..], options].concat();
     until(&format!("the phase is {phase}, and waits for {waiting_for:?}"), || async {
         let ran = run(&arguments);
         assert!(matches!(ran.code, 0 | 2), "{}", ran.err);
@@ -32,10 +32,10 @@ async fn every_node_serves_under_a_replaced_ca() {
     let folder = tempfile::tempdir().unwrap();
     let mut realm = Realm::start(folder.path()).await;
     advance(&realm, &[], "operator", &[]).await;
-    let refused = run(&["keys", "rotate-ca", "--stolen", "--dir", &realm.data_dir(1)]);
+    let refused = run(&["key", "rotate-ca", "--stolen", "--dir", &realm.data_dir(1)]);
     assert!(refused.code == 1 && refused.err.contains("--cancel"), "{}", refused.err);
     let dir = realm.data_dir(1);
-    let cancel = || run(&["keys", "rotate-ca", "--cancel", "--dir", &dir]);
+    let cancel = || run(&["key", "rotate-ca", "--cancel", "--dir", &dir]);
     assert!(cancel().out.contains("was cancelled"));
     assert!(cancel().out.contains("nothing was changed"));
 

@@ -5,7 +5,7 @@
 //! and types stay. An enum that clients read is open, so that it can grow.
 
 use super::openapi::{self, BreakingChanges, Sender, difference, entries, expand, items, values};
-use crate::golden::{golden, releases, report};
+use crate::golden::{parts, release_of, report};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -102,9 +102,8 @@ impl BreakingChanges {
 #[test]
 fn the_api_keeps_what_each_released_document_promised() {
     let present = openapi::read(&openapi::present_path());
-    for release in releases() {
-        let released = openapi::read(&golden().join(&release).join("openapi.yaml"));
-        report(&release, "openapi.yaml", BreakingChanges::find(&released, &present));
+    for path in parts("openapi.yaml") {
+        report(release_of(&path), "openapi.yaml", BreakingChanges::find(&openapi::read(&path), &present));
     }
 }
 
@@ -195,10 +194,17 @@ fn each_enum_that_clients_read_is_open_unless_it_cannot_grow() {
 
 #[test]
 fn closed_enums_of_each_form_are_found() {
-    let closed = find_closed_enums(&openapi::read(&golden().join("0e2f6011/openapi.yaml")));
-    for place in ["ReportName", "Conflict.code", "Decided.decision", "Factor", "ConnectedSystem.target"] {
-        assert!(closed.contains(place), "{place}");
-    }
+    let schema = json!({ "properties": {
+        "list": { "$ref": "#/List" },
+        "word": { "const": "a" },
+        "pattern": { "pattern": "^(a|b)$" },
+        "choice": { "oneOf": [{ "properties": { "a": {} } }, { "properties": { "b": {} } }] },
+        "open": { "type": "string", "x-extensible-enum": ["a"] },
+        "status": { "const": 409 },
+    } });
+    let operation = json!({ "responses": { "200": { "schema": schema } } });
+    let document = json!({ "List": { "enum": ["a", "b"] }, "paths": { "/": { "get": operation } } });
+    assert_eq!(Vec::from_iter(find_closed_enums(&document)), ["/.choice", "/.pattern", "/.word", "List"]);
 }
 
 /// `openapi-python-client` then throws on every other alternative.

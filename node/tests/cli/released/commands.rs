@@ -1,9 +1,8 @@
 //! The command line: each command with its arguments, as its help lists them, and the command lines in the
 //! documentation.
 
-use crate::golden::{golden, hold, parts, releases, report};
+use crate::golden::{hold, parts, release_of, report};
 use crate::program::{Ran, run};
-use clap::CommandFactory as _;
 use passquorum_node::cli::args::Cli;
 use std::collections::BTreeSet;
 
@@ -59,74 +58,37 @@ fn notes(line: &str) -> Vec<String> {
         .collect()
 }
 
-/// The commands that releases had. The help no longer leads to all of them.
-fn released_verbs() -> BTreeSet<String> {
-    let texts = parts("commands.txt").into_iter().map(|path| std::fs::read_to_string(path).unwrap());
-    let is_verb = |line: &&str| line.split(' ').all(|word| word.starts_with(char::is_lowercase));
-    texts.flat_map(|text| text.lines().filter(is_verb).map(str::to_owned).collect::<Vec<_>>()).collect()
-}
-
-/// A text that begins with a flag, and the same with each hidden alias of that flag.
-fn spellings(command: &clap::Command, text: &str) -> Vec<String> {
-    let flag = text.split(' ').next().unwrap().strip_prefix("--");
-    let argument = command.get_arguments().find(|argument| flag.is_some() && argument.get_long() == flag);
-    let aliases = argument.and_then(clap::Arg::get_all_aliases).unwrap_or_default();
-    let former = aliases.into_iter().map(|alias| text.replacen(flag.unwrap(), alias, 1));
-    former.chain([text.to_owned()]).collect()
-}
-
 fn offered() -> BTreeSet<String> {
-    let grammar = Cli::command();
     let mut offered = BTreeSet::new();
-    let mut verbs = Vec::from_iter(released_verbs());
+    // The help does not list `manual`, but that of `completion` names it.
+    let mut verbs = vec!["passquorum".to_owned(), "passquorum manual".to_owned()];
     while let Some(verb) = verbs.pop() {
-        if offered.contains(&verb) {
-            continue;
-        }
         let read_help = |verb: &str| {
             let Ran { code, out, err } = run(&verb.split(' ').skip(1).chain(["-h"]).collect::<Vec<_>>());
             assert_eq!(code, 0, "{verb}: {err}");
             out
         };
         let verb_help = read_help(&verb);
-        let help =
-            if verb == "passquorum user" { read_help("passquorum user show") } else { verb_help.clone() };
+        let shown = if verb == "passquorum user" { "passquorum user show" } else { &verb };
+        let help = if shown == verb { verb_help.clone() } else { read_help(shown) };
         let options = section(&help, "Options:");
         let flags: Vec<_> = options.iter().map(|option| head(option)).collect();
-        // The usage line has the present name of a command.
-        let mut usage =
-            help.lines().find_map(|line| line.strip_prefix("Usage: passquorum")).unwrap().trim_start();
-        let mut command = &grammar;
-        while let Some(inner) = command.find_subcommand(usage.split(' ').next().unwrap()) {
-            usage = usage[inner.get_name().len()..].trim_start();
-            command = inner;
-        }
-        // `profiles list` supplies the report's name itself.
-        for what in needed(usage, &flags)
-            .iter()
-            .filter(|_| verb != "passquorum profiles list" && command.get_name() != "user")
-        {
-            let choices: Vec<_> = what.split('|').flat_map(|choice| spellings(command, choice)).collect();
-            offered.insert(format!("{verb} needs {}", choices.join("|")));
-        }
+        let usage = help.lines().find_map(|line| line.strip_prefix("Usage: ")).unwrap();
+        let usage = usage.strip_prefix(shown).unwrap();
+        offered.extend(needed(usage, &flags).iter().map(|what| format!("{verb} needs {what}")));
         for (number, argument) in (1..).zip(section(&help, "Arguments:")) {
             let value = head(&argument).replace(['[', ']', '<', '>'], "");
             offered.insert(format!("{verb} argument {number} {value}"));
         }
         for option in options.iter().filter(|option| !option.contains("--help")) {
-            for flags in spellings(command, head(option)) {
-                let flag = flags.split(' ').next().unwrap();
-                offered.extend(notes(option).iter().map(|note| format!("{verb} {flag} {note}")));
-                offered.insert(format!("{verb} {flags}"));
-            }
+            let flags = head(option);
+            let flag = flags.split(' ').next().unwrap();
+            offered.extend(notes(option).iter().map(|note| format!("{verb} {flag} {note}")));
+            offered.insert(format!("{verb} {flags}"));
         }
-        // A former group shows the help of its successor, whose commands it does not have.
-        let is_present =
-            verb.split(' ').skip(1).try_fold(&grammar, |parent, word| parent.find_subcommand(word)).is_some();
         let headings = verb_help.lines().filter(|line| line.ends_with(':') && !line.starts_with(' '));
         let groups = headings.filter(|heading| !["Arguments:", "Options:"].contains(heading));
-        let inner: Vec<_> =
-            groups.filter(|_| is_present).flat_map(|heading| section(&verb_help, heading)).collect();
+        let inner: Vec<_> = groups.flat_map(|heading| section(&verb_help, heading)).collect();
         verbs.extend(
             inner
                 .iter()
@@ -153,12 +115,16 @@ fn each_released_command_has_its_flags_and_requires_no_more() {
 
 #[test]
 fn each_released_command_line_is_accepted() {
-    for release in releases() {
-        let lines = std::fs::read_to_string(golden().join(&release).join("command-lines.txt")).unwrap();
+    for path in parts("command-lines.txt") {
+        let lines = std::fs::read_to_string(&path).unwrap();
         let is_refused = |line: &&str| {
             let words = std::iter::once("passquorum").chain(line.split(' '));
             Cli::from_arguments(words).is_err()
         };
-        report(&release, "command-lines.txt", lines.lines().filter(is_refused).map(str::to_owned).collect());
+        report(
+            release_of(&path),
+            "command-lines.txt",
+            lines.lines().filter(is_refused).map(str::to_owned).collect(),
+        );
     }
 }

@@ -64,6 +64,11 @@ pub(super) fn values(schema: &Value) -> &[Value] {
     items(schema.get("enum").or(schema.get("x-extensible-enum")).unwrap_or(&schema["const"]))
 }
 
+fn allows_name(names: &Value, name: &str) -> bool {
+    let listed = values(names);
+    listed.contains(&json!(name)) || (listed.is_empty() && names.is_object())
+}
+
 pub(super) fn matches_path(template: &str, path: &str) -> bool {
     template.split('/').count() == path.split('/').count()
         && template
@@ -157,7 +162,7 @@ impl BreakingChanges {
             } else if sender == Sender::Answer {
                 if new["additionalProperties"].is_object() {
                     self.compare_schema(&at, field, &new["additionalProperties"], sender);
-                } else if new["maxProperties"] == 1 && !values(&new["propertyNames"]).contains(&json!(name)) {
+                } else if new["maxProperties"] == 1 && !allows_name(&new["propertyNames"], name) {
                     // The name of the only field is the value of an enum.
                     self.add(&at, "is new");
                 }
@@ -192,13 +197,7 @@ impl BreakingChanges {
             let is_narrower = old[key]
                 .as_f64()
                 .is_none_or(|old| if key.starts_with("max") { limit < old } else { limit > old });
-            // No release took an empty name or an id of more than 64 bits.
-            let was_implied = match key {
-                "maximum" => new[key] == u64::MAX,
-                "minLength" => new[key] == 1 && (at.ends_with(".name") || at.ends_with(".dn")),
-                _ => false,
-            };
-            if is_narrower && !was_implied {
+            if is_narrower {
                 self.add(at, &format!("{key} is {limit}"));
             }
         }

@@ -2,7 +2,7 @@
 
 use super::metrics::hold_metrics;
 use super::written;
-use crate::golden::{fields, golden, hold, releases};
+use crate::golden::{fields, hold, parts};
 use crate::program::{Ran, run, run_with_input};
 use crate::realm::{Realm, until};
 use axum::Router;
@@ -29,8 +29,8 @@ pub(super) const COMMANDS: [&str; 48] = [
     "config plan FOLDER/tree",
     "config apply FOLDER/tree",
     "backup FOLDER/realm.backup --passphrase-file FOLDER/passphrase",
-    "workflows export --policy Everyone --workflow Register --out FOLDER/workflow",
-    "workflows import FOLDER/workflow --policy Everyone --dry-run",
+    "policy workflow export --policy Everyone --workflow Register --out FOLDER/workflow",
+    "policy workflow import FOLDER/workflow --policy Everyone --dry-run",
     "status",
     "node list",
     "node renew",
@@ -41,46 +41,46 @@ pub(super) const COMMANDS: [&str; 48] = [
     "token create --role voter",
     "token create --api --name reader --scope read",
     "token list",
-    "replace 1",
-    "keys status",
-    "keys rotate",
+    "node replace 1",
+    "key status",
+    "key rotate",
     "mail set --server SERVER --security none --sender it@corp.example",
     "mail servers",
     "mail test alice@demo.example",
     "mail queue",
-    "tasks run statistics",
-    "tasks show",
+    "realm task run statistics",
+    "realm task show",
     "upgrade status",
     "upgrade finalise",
-    "config history",
+    "config revisions",
     "config rollback 2",
-    "directory check --alias DEMO",
-    "directory points list",
+    "directory check --domain DEMO",
+    "directory point list",
     "directory mirror show",
     "policy audit",
     "policy users",
     "policy users --names",
-    "policy explain alice",
-    "policy explain nobody-at-all",
-    "passwords explain alice",
-    "passwords controllers",
-    "methods list alice",
-    "methods report",
-    "computers list",
-    "offline status",
+    "user policy alice",
+    "user policy nobody-at-all",
+    "user password-rules alice",
+    "password controllers",
+    "user methods alice",
+    "report methods",
+    "computer list",
+    "key offline status",
     "history status",
     "history verify",
-    "history erase carol --yes",
-    "profiles migrate --alias DEMO --dry-run",
-    "profiles unregister --alias DEMO --user alice --dry-run",
-    "profiles unregister --alias NONE --user alice",
+    "user erase-history carol --yes",
+    "user migrate-profiles --domain DEMO --dry-run",
+    "user unregister --domain DEMO --user alice --dry-run",
+    "user unregister --domain NONE --user alice",
 ];
 
 /// These take no `--dir`. FOLDER and URL are as above.
 pub(super) const WITHOUT_DIR: [&str; 3] = [
     "config legacy FOLDER/legacy.xml",
-    "spe diagnose --authorities FOLDER/authority.crt --url URL/PMUser/",
-    "spe diagnose --authorities FOLDER/authority.crt --url URL/static/passquorum.css",
+    "computer diagnose --authorities FOLDER/authority.crt --url URL/PMUser/",
+    "computer diagnose --authorities FOLDER/authority.crt --url URL/static/passquorum.css",
 ];
 
 /// A file of the replaced product: a domain, a setting that is not needed, and one that is not known.
@@ -136,25 +136,23 @@ fn set_connection(dir: &str) -> Ran {
     let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("ldaps://{}", server.local_addr().unwrap());
     let authorities = format!("{dir}/keys/authority.crt");
-    let typed = "connection set --alias CORP --base DC=corp,DC=example --bind-name svc@corp.example --json";
+    let typed = "connection set --domain CORP --base DC=corp,DC=example --account svc@corp.example --json";
     let words = typed.split(' ').chain(["--server", &url, "--authorities", &authorities, "--dir", dir]);
     run_with_input(&words.collect::<Vec<_>>(), "planted-Passw0rd")
 }
 
 /// What a visitor who is not signed in gets at each present and released address, such as `GET /admin/ 303 /admin/sign-in`.
 async fn pages(base: &str, client: &Client) -> BTreeSet<String> {
-    let former = releases()
-        .into_iter()
-        .filter_map(|release| std::fs::read_to_string(golden().join(release).join("pages.txt")).ok());
-    let former: Vec<_> = former.collect();
-    let former = former.iter().flat_map(|text| text.lines()).filter_map(|line| {
+    let released: Vec<_> =
+        parts("pages.txt").iter().map(|path| std::fs::read_to_string(path).unwrap()).collect();
+    let released = released.iter().flat_map(|text| text.lines()).filter_map(|line| {
         let mut words = line.split(' ');
         Some((words.next()?.to_owned(), words.next()?.to_owned()))
     });
     let staff = admin::ROUTES.iter().chain(helpdesk::ROUTES);
     let staff = staff.map(|route| (route.method.to_string(), route.path.to_owned()));
     let mut offered = BTreeSet::new();
-    for (method, path) in former.chain(staff).collect::<BTreeSet<_>>() {
+    for (method, path) in released.chain(staff).collect::<BTreeSet<_>>() {
         let address = path.split('/').map(|part| if part.starts_with('{') { ANY } else { part });
         let url = format!("{base}{}", address.collect::<Vec<_>>().join("/"));
         let answer = client.request(method.parse::<Method>().unwrap(), url).send().await.unwrap();
@@ -239,8 +237,8 @@ async fn a_running_node_answers_as_each_release_did() {
     note("connection set", &set_connection(&dir), &mut answers);
     written::import_of_each_release(&dir, &folder.path().join("passphrase"));
     assert_eq!(realm.stop().await, 0);
-    let recovered = run(&["recover", "--yes-i-accept-data-loss", "--json", "--dir", &dir]);
-    note("recover", &recovered, &mut answers);
+    let recovered = run(&["realm", "recover", "--yes-i-accept-data-loss", "--json", "--dir", &dir]);
+    note("realm recover", &recovered, &mut answers);
     hold("webhook.txt", &webhook);
     hold("pages.txt", &pages);
     hold("answers.txt", &answers);

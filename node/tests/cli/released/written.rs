@@ -19,7 +19,8 @@ pub(super) fn import_of_each_release(dir: &str, passphrase: &Path) {
         let import = ["config", "import", "--portable", &portable, "--passphrase-file", passphrase];
         let imported = run(&[&import[..], &["--dir", dir]].concat());
         assert_eq!(imported.code, 0, "{release}: {}", imported.err);
-        let import = ["workflows", "import", &workflows, "--policy", "Everyone", "--trust", authority.trim()];
+        let import =
+            ["policy", "workflow", "import", &workflows, "--policy", "Everyone", "--trust", authority.trim()];
         let imported = run(&[&import[..], &["--dir", dir]].concat());
         assert_eq!(imported.code, 0, "{release}: {}", imported.err);
 

@@ -29,10 +29,10 @@ async fn set_attribute(domain: &Samba, user: &str, name: &str, value: &str) {
 
 /// Waits until the census has reached every node.
 async fn take_census(realm: &Realm, subject: &str, name: &str) {
-    realm.passquorum(1, &["tasks", "run", "statistics"]).await.unwrap();
+    realm.passquorum(1, &["realm", "task", "run", "statistics"]).await.unwrap();
     for id in 1..=3 {
         until("the census has the name", || async {
-            let shown = realm.passquorum(id, &["person", "show", subject]).await.ok()?;
+            let shown = realm.passquorum(id, &["user", "data", subject]).await.ok()?;
             shown.contains(&format!("Last seen as CORP\\{name}")).then_some(())
         })
         .await;
@@ -71,7 +71,7 @@ async fn take_each_role(realm: &Realm, domain: &Samba, base: &str, token: &str) 
     user.step(base, &[("new", NEW_PASSWORD), ("confirm", NEW_PASSWORD)]).await;
     // This names the person in a record that has no subject.
     realm
-        .passquorum(1, &["profiles", "unregister", "--alias", "CORP", "--user", MARKER, "--yes"])
+        .passquorum(1, &["user", "unregister", "--domain", "CORP", "--user", MARKER, "--yes"])
         .await
         .unwrap();
 
@@ -119,7 +119,7 @@ async fn check_erasure(database: Option<PersonalData>) {
     )
     .await;
     let token = created["token"].as_str().unwrap();
-    let shown = enter(&realm, 1, "person show alice").await;
+    let shown = enter(&realm, 1, "user data alice").await;
     let subject = shown["subject"].as_str().unwrap();
 
     take_census(&realm, subject, "alice").await;
@@ -138,21 +138,21 @@ async fn check_erasure(database: Option<PersonalData>) {
     assert!(before.iter().any(|place| place.starts_with("/admin/")), "{before:?}");
 
     domain.modify(&format!("dn: CN=alice,OU=People,{BASE}\nchangetype: delete\n")).await.unwrap();
-    let namesake = enter(&realm, 1, "person show carol").await;
-    let show_namesake = format!("person show {}", namesake["subject"].as_str().unwrap());
+    let namesake = enter(&realm, 1, "user data carol").await;
+    let show_namesake = format!("user data {}", namesake["subject"].as_str().unwrap());
     set_attribute(&domain, "carol", "sAMAccountName", "alice").await;
     Visitor::new().register(&base, "alice", &seeded_password("carol"), ANSWERS).await;
     let is_masked = database == Some(PersonalData::Hidden);
     if is_masked {
         set_personal_data(&realm, folder.path(), PersonalData::Hidden).await;
     }
-    let refusal = realm.passquorum(1, &["person", "erase", "alice", "--yes"]).await.unwrap_err();
+    let refusal = realm.passquorum(1, &["user", "erase", "alice", "--yes"]).await.unwrap_err();
     assert!(format!("{refusal:?}").contains(subject), "{refusal}");
     let kept = enter(&realm, 1, &show_namesake).await;
 
     let stopped = if realm.leader(1).await == Some(3) { 2 } else { 3 };
     realm.cluster.kill9(stopped).await.unwrap();
-    let result = enter(&realm, 1, &format!("person erase {last_name} --yes")).await;
+    let result = enter(&realm, 1, &format!("user erase {last_name} --yes")).await;
     assert!(result["is_deleted"] == true && result["warnings"].as_array().unwrap().len() == 1, "{result}");
     assert_eq!(enter(&realm, 1, &show_namesake).await, kept);
     if is_masked {
@@ -162,11 +162,11 @@ async fn check_erasure(database: Option<PersonalData>) {
 
     for id in 1..=3 {
         // This also waits until the node's stores have the erasure.
-        let show = ["person", "show", subject];
+        let show = ["user", "data", subject];
         let shown =
             until("the node has caught up", || async { realm.passquorum(id, &show).await.ok() }).await;
         let mut left = MarkedPlaces::find(&realm, id, token).await;
-        left.check("person show", shown);
+        left.check("user data", shown);
         if let Some(server) = &server {
             for table in ["passquorum_entries", "passquorum_users"] {
                 left.check(table, server.sql("one", &format!("SELECT * FROM {table}")).unwrap());

@@ -53,7 +53,7 @@ impl MarkedPlaces {
             places.check(route.path, response.text().await.unwrap());
         }
         for name in ReportKind::ALL.map(ReportKind::name) {
-            let show = ["reports", "show", name, "--json"];
+            let show = ["report", "show", name, "--json"];
             places.check(name, until(name, || async { realm.passquorum(id, &show).await.ok() }).await);
         }
         places

@@ -3,7 +3,6 @@
 use crate::directory::DistinguishedName;
 use crate::policy::scope::RoleScope;
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, PolicyId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -50,12 +49,6 @@ impl From<RoleScope> for AdministratorGroup {
 }
 
 impl AdministratorGroup {
-    /// The lowest feature level that allows these groups.
-    pub(super) fn required_level(groups: &[Self]) -> FeatureLevel {
-        let has_responder = groups.iter().any(|group| group.role == AdminRole::Responder);
-        if has_responder { FeatureLevel::SEVENTH } else { FeatureLevel::START }
-    }
-
     /// The group's members.
     #[must_use]
     pub fn members(&self) -> RoleScope {

@@ -6,8 +6,7 @@ mod logo;
 pub use colour::{AccentColours, Colour, ColourScheme, LowContrastError, ParseColourError};
 pub use logo::{ImageFormat, Logo, LogoError};
 
-use super::{InvalidField, ValidationError};
-use crate::types::feature_level::FeatureLevel;
+use super::{InvalidField, ValidationError, ValidationRules};
 use serde::{Deserialize, Serialize};
 
 /// The organisation's branding. Unset fields use the product's defaults.
@@ -20,7 +19,7 @@ pub struct Branding {
     /// The picture at the head of each page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub logo: Option<Logo>,
-    /// The logo on dark pages, from feature level 8 on.
+    /// The logo on dark pages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dark_logo: Option<Logo>,
     /// The colour of links, buttons and marks.
@@ -29,7 +28,7 @@ pub struct Branding {
     /// Where the link for help leads.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub help: String,
-    /// The helpdesk's telephone number; at most 40 characters. From the seventh feature level on.
+    /// The helpdesk's telephone number; at most 40 characters.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub phone: String,
     /// A line at the foot of each page; at most 200 characters.
@@ -51,17 +50,7 @@ impl Branding {
         *self == Self::default()
     }
 
-    /// The lowest feature level that allows this branding.
-    pub(super) fn required_level(&self) -> FeatureLevel {
-        let phone = (!self.phone.is_empty()).then_some(FeatureLevel::SEVENTH);
-        let dark_logo = self.dark_logo.as_ref().map(|_| FeatureLevel::EIGHTH);
-        [phone, self.logo.as_ref().map(Logo::required_level), dark_logo]
-            .into_iter()
-            .flatten()
-            .fold(FeatureLevel::START, Ord::max)
-    }
-
-    pub(super) fn validate(&self, level: FeatureLevel) -> Vec<InvalidField> {
+    pub(super) fn validate(&self, rules: ValidationRules) -> Vec<InvalidField> {
         let mut problems = Vec::new();
         let mut add = |field: &str, error| {
             problems.push(InvalidField { field: format!("general.looks.{field}"), error });
@@ -74,7 +63,7 @@ impl Branding {
             }
         }
         for (field, logo) in [("logo", &self.logo), ("dark_logo", &self.dark_logo)] {
-            if let Some(error) = logo.as_ref().and_then(|logo| logo.validation_error(level)) {
+            if let Some(error) = logo.as_ref().and_then(|logo| logo.validation_error(rules)) {
                 add(field, ValidationError::Logo(error));
             }
         }
@@ -111,16 +100,18 @@ mod tests {
             footer: "two\nlines".into(),
         };
         let fields: Vec<_> =
-            branding.validate(FeatureLevel::CURRENT).into_iter().map(|problem| problem.field).collect();
+            branding.validate(ValidationRules::Current).into_iter().map(|problem| problem.field).collect();
         let named = ["product", "phone", "footer", "logo", "dark_logo", "accent.light", "help"];
         assert_eq!(fields, named.map(|name| format!("general.looks.{name}")));
-        assert_eq!(Branding::default().validate(FeatureLevel::CURRENT), []);
+        assert_eq!(Branding::default().validate(ValidationRules::Current), []);
     }
 
     #[test]
     fn help_is_a_url_or_email_address() {
         let is_valid = |help: &str| {
-            Branding { help: help.into(), ..Branding::default() }.validate(FeatureLevel::CURRENT).is_empty()
+            Branding { help: help.into(), ..Branding::default() }
+                .validate(ValidationRules::Current)
+                .is_empty()
         };
         for good in ["https://help.corp.example/reset?a=1", "http://intranet/", "mailto:help@corp.example"] {
             assert!(is_valid(good), "{good}");

@@ -2,11 +2,9 @@
 
 use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::directory::{
-    AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DirectoryKind, DistinguishedName, START_TLS_SCHEME,
-    SearchFilter,
+    AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DirectoryKind, DistinguishedName, SearchFilter,
 };
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::sealed::Sealed;
 use serde::{Deserialize, Serialize};
@@ -86,28 +84,6 @@ pub(super) fn is_controller_keyword(server: &str) -> bool {
     [CLIENT_CONTROLLER, DEFAULT_CONTROLLER].contains(&server)
 }
 
-impl LdapsSettings {
-    fn required_level(&self) -> FeatureLevel {
-        let dns_entries =
-            self.servers.iter().filter_map(|server| server.strip_prefix(DNS_SCHEME)?.split_once('/'));
-        let sites = dns_entries.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
-        let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS_SCHEME));
-        if !self.protected_groups.is_empty()
-            || self.user_filter.is_some()
-            || self.disabled_filter.is_some()
-            || self.client_certificate.is_some()
-        {
-            FeatureLevel::NINTH
-        } else if starts_tls || self.passwords_only || !self.kind.is_default() {
-            FeatureLevel::EIGHTH
-        } else if !self.push_sites.iter().chain(&sites.collect::<Vec<_>>()).all(AdSite::is_plain_ascii) {
-            FeatureLevel::SEVENTH
-        } else {
-            FeatureLevel::START
-        }
-    }
-}
-
 impl DomainConnection {
     #[must_use]
     pub fn ldaps(&self) -> Option<&LdapsSettings> {
@@ -127,14 +103,6 @@ impl DomainConnection {
     #[must_use]
     pub fn has_users(&self) -> bool {
         self.ldaps().is_none_or(|ldaps| !ldaps.passwords_only)
-    }
-
-    /// The lowest feature level that allows this connection.
-    pub(super) fn required_level(&self) -> FeatureLevel {
-        match &self.endpoint {
-            DirectoryEndpoint::Ldaps(ldaps) => ldaps.required_level(),
-            DirectoryEndpoint::Embedded => FeatureLevel::START,
-        }
     }
 }
 

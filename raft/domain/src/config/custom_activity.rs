@@ -46,7 +46,7 @@ mod tests {
 
     fn problems(activity: &CustomActivity) -> Vec<String> {
         let mut validator = ConfigValidator {
-            level: crate::types::feature_level::FeatureLevel::CURRENT,
+            rules: crate::config::ValidationRules::Current,
             connections: Default::default(),
             sends_email: false,
             factors: Box::default(),

@@ -1,7 +1,6 @@
 //! A time of day on a clock.
 
 use crate::config::clock_zone::ClockZone;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
 use serde::{Deserialize, Serialize};
@@ -41,10 +40,6 @@ impl DailyTime {
         let offset = || format!("00:00{}", name.strip_prefix("UTC")?).parse().ok().map(Self::zone);
         let zone = ClockZone::from_name(name).or_else(offset)?;
         zone.is_known().then_some(Self { zone, ..self })
-    }
-
-    pub(super) fn required_level(self) -> FeatureLevel {
-        if matches!(self.zone, ClockZone::Named(_)) { FeatureLevel::EIGHTH } else { FeatureLevel::START }
     }
 
     /// The latest occurrence of this time of day, up to `now`.

@@ -18,7 +18,6 @@ use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
 use crate::policy::workflow::{Factor, Identifier, UserAttribute};
 use crate::types::address::SiteUrl;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::sealed::Sealed;
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
@@ -87,25 +86,6 @@ impl FactorSettings {
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
-    }
-
-    /// The lowest feature level that allows these settings.
-    pub(super) fn required_level(&self) -> FeatureLevel {
-        if self.staff.passcode_needs_password || self.staff.max_token_days.is_some() {
-            return FeatureLevel::NINTH;
-        }
-        let base_level = match self.staff.first_factor_needs_passcode {
-            true => FeatureLevel::EIGHTH,
-            false if self.is_default() => FeatureLevel::START,
-            false => FeatureLevel::SEVENTH,
-        };
-        let levels = self
-            .sites
-            .iter()
-            .map(SiteUrl::required_level)
-            .chain(self.radius.iter().map(RadiusSettings::required_level));
-        let levels = levels.chain(self.providers.iter().map(MessageProvider::required_level));
-        levels.chain(self.issuers.iter().map(OidcIssuer::required_level)).fold(base_level, Ord::max)
     }
 
     #[must_use]

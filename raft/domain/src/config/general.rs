@@ -16,9 +16,8 @@ use crate::config::schedule::{RunTimes, Schedule, TaskKind};
 use crate::directory::DistinguishedName;
 use crate::email::EmailSettings;
 use crate::policy::scope::UserScope;
-use crate::types::address::{IpNetwork, SiteUrl};
+use crate::types::address::IpNetwork;
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::pasted_list;
 use crate::types::sealed::Sealed;
@@ -169,32 +168,6 @@ impl GeneralSettings {
             Some((format!("schedules.{}", kind.name()), schedule.time_override()?))
         });
         overrides.chain([("daily_tasks".to_owned(), self.daily_tasks)])
-    }
-
-    /// The lowest feature level that allows these settings.
-    pub(super) fn required_level(&self) -> FeatureLevel {
-        let fits_start_level = self.passwords.is_default()
-            && self.offline.is_default()
-            && self.reports.is_default()
-            && !self.schedules.contains_key(&TaskKind::Reports)
-            && self.history.is_default()
-            && !self.schedules.contains_key(&TaskKind::PasswordAge);
-        let base_level = if fits_start_level { FeatureLevel::START } else { FeatureLevel::SEVENTH };
-        let refuses_common = self.passwords.policies.iter().any(|policy| policy.refuses_common());
-        let needs_eighth = refuses_common
-            || !self.passwords.connected_systems.is_empty()
-            || !self.attempts.is_default()
-            || !self.languages.is_default()
-            || self.reports.needs_eighth_level();
-        let base_level = if needs_eighth { FeatureLevel::EIGHTH } else { base_level };
-        let levels = [self.factors.required_level(), self.branding.required_level()].into_iter();
-        let levels = levels.chain((!self.inside_networks.is_empty()).then_some(FeatureLevel::NINTH));
-        let levels = levels.chain(self.leaver_days.is_some().then_some(FeatureLevel::TENTH));
-        let levels = levels.chain(self.email.iter().map(|email| email.required_level()));
-        let levels = levels.chain(self.daily_times().map(|(_, time)| time.required_level()));
-        let levels = levels.chain(self.reports.needs_tenth_level().then_some(FeatureLevel::TENTH));
-        let levels = levels.chain(self.offline.address.iter().map(SiteUrl::required_level));
-        levels.chain(self.webhooks.iter().map(Webhook::required_level)).fold(base_level, Ord::max)
     }
 }
 

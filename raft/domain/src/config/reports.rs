@@ -175,16 +175,6 @@ impl ReportSettings {
     pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
-
-    pub(super) fn needs_tenth_level(&self) -> bool {
-        self.mailed.contains(&ReportKind::Staff)
-    }
-
-    pub(super) fn needs_eighth_level(&self) -> bool {
-        [ReportKind::Resets, ReportKind::UserMethods, ReportKind::Audit]
-            .iter()
-            .any(|kind| self.mailed.contains(kind))
-    }
 }
 
 impl ConfigValidator {

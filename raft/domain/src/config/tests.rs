@@ -66,17 +66,10 @@ fn a_second_connection_for_the_same_users_is_named_and_one_that_was_there_is_let
 }
 
 #[test]
-fn a_site_with_a_name_that_the_first_release_does_not_take_needs_the_seventh_level() {
+fn a_server_is_a_keyword_or_has_a_known_scheme() {
     let empty = RealmConfig::empty();
-    for (servers, needs) in [
-        (&["default", "dns://corp.example/Berlin"][..], FeatureLevel::START),
-        (&["default", "dns://corp.example/New York/"], FeatureLevel::SEVENTH),
-    ] {
-        let one = ConfigChange::PutConnection(Box::new(connection(servers)));
-        assert_eq!(one.required_level(), needs);
-        let all = empty.with_change(one).unwrap();
-        assert_eq!(ConfigChange::Replace(Box::new(all)).required_level(), needs);
-    }
+    let servers = ["default", "dns://corp.example/Berlin", "dns://corp.example/New York/"];
+    empty.with_change(ConfigChange::PutConnection(Box::new(connection(&servers)))).unwrap();
     let refused = empty.with_change(ConfigChange::PutConnection(Box::new(connection(&["dc1"]))));
     assert_eq!(refused.unwrap_err()[0].field, "connections[0].servers[0]");
 }
@@ -92,9 +85,8 @@ fn sites_to_push_to_need_a_base_that_tells_the_domain() {
         ConfigChange::PutConnection(Box::new(connection))
     };
     let empty = RealmConfig::empty();
-    let two = pushing(&["Bonn", "Berlin"], "OU=People,DC=corp");
+    let two = pushing(&["Bonn", "Zürich"], "OU=People,DC=corp");
     assert!(empty.with_change(two).is_ok());
-    assert_eq!(pushing(&["Bonn", "Zürich"], "DC=corp").required_level(), FeatureLevel::SEVENTH);
     let refused = |change| empty.with_change(change).unwrap_err()[0].field.clone();
     assert_eq!(refused(pushing(&["Bonn"], "O=corp")), "connections[0].push_sites");
     assert_eq!(refused(pushing(&["Bonn", "Berlin", "BONN"], "DC=corp")), "connections[0].push_sites[2]");

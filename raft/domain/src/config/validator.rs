@@ -3,7 +3,7 @@
 use super::connection::{DNS_SCHEME, is_controller_keyword};
 use super::{
     ConfigObjectKind, ConfigValidator, DirectoryEndpoint, DomainConnection, InvalidField, LdapsSettings,
-    LimitUnit, ValidationError, range_error,
+    LimitUnit, ValidationError, ValidationRules, range_error,
 };
 use crate::authentication::lockout::LockoutSettings;
 use crate::authentication::passcode::Passcode;
@@ -14,7 +14,6 @@ use crate::policy::password_rules::{LegacyDictionaryRule, PasswordRule};
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::policy::scope::UserScope;
 use crate::policy::workflow::{Activity, QuestionAuthentication, QuestionSelection, WorkflowKind};
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::time::Span;
 use crate::types::translations::Translations;
@@ -139,7 +138,7 @@ impl ConfigValidator {
                 }
                 continue;
             }
-            let starts_tls = self.level >= FeatureLevel::EIGHTH && server.starts_with(START_TLS_SCHEME);
+            let starts_tls = self.rules == ValidationRules::Current && server.starts_with(START_TLS_SCHEME);
             let has_known_scheme =
                 starts_tls || server.starts_with("ldaps://") || server.starts_with(DNS_SCHEME);
             if !has_known_scheme || server.len() > 300 {
@@ -415,7 +414,7 @@ mod tests {
             denied_ous: dns(&["OU=5\\\" tools,DC=x", "OU=\"Admins,DC=x"]),
         };
         let mut validator = ConfigValidator {
-            level: FeatureLevel::CURRENT,
+            rules: ValidationRules::Current,
             connections: [(connection, true)].into(),
             sends_email: false,
             factors: Box::default(),

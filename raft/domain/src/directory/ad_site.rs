@@ -26,12 +26,6 @@ impl AdSite {
     pub fn as_str(&self) -> &str {
         &self.0
     }
-
-    /// Whether the name has only ASCII letters, digits, `-` and `_`. Programs before feature level 7 read no others.
-    #[must_use]
-    pub fn is_plain_ascii(&self) -> bool {
-        self.0.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
-    }
 }
 
 impl TryFrom<String> for AdSite {
@@ -59,15 +53,8 @@ mod tests {
 
     #[test]
     fn a_site_is_named_as_administrators_name_sites() {
-        for (name, is_plain) in [
-            ("Berlin-1", true),
-            ("Default-First-Site-Name", true),
-            ("Zürich", false),
-            ("New York", false),
-            ("東京", false),
-            ("R&D (Bonn)", false),
-        ] {
-            assert_eq!(AdSite::parse(name).map(|site| site.is_plain_ascii()), Ok(is_plain), "{name}");
+        for name in ["Berlin-1", "Default-First-Site-Name", "Zürich", "New York", "東京", "R&D (Bonn)"] {
+            assert_eq!(AdSite::parse(name).unwrap().as_str(), name);
         }
         for bad in ["", " Bonn", "Bonn ", "a.b", "a/b", "a,CN=b", "a\\b", "a=b", "a\nb", &"ü".repeat(32)] {
             assert!(AdSite::parse(bad).is_err(), "{bad}");

@@ -3,7 +3,6 @@
 use super::address::EmailAddress;
 use super::template::EmailTemplate;
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::language::Language;
 use crate::types::pasted_list;
 use crate::types::sealed::Sealed;
@@ -35,19 +34,6 @@ pub struct EmailSettings {
     /// How many emails the servers accept in 24 hours.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub max_per_day: Option<u32>,
-}
-
-impl EmailSettings {
-    /// The lowest feature level that allows these settings.
-    pub(crate) fn required_level(&self) -> FeatureLevel {
-        if self.max_per_minute.is_some() || self.max_per_day.is_some() {
-            return FeatureLevel::TENTH;
-        }
-        let is_oauth = |login: &SmtpLogin| login.oauth.is_some();
-        let mut logins = self.servers.iter().filter_map(|server| server.login.as_ref());
-        let login_level = if logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START };
-        self.texts.iter().map(|text| text.template.required_level()).fold(login_level, Ord::max)
-    }
 }
 
 /// One SMTP server.

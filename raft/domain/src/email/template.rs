@@ -4,7 +4,6 @@
 //! has a line break. In HTML everything that is not our own markup is escaped.
 
 use crate::types::error_code::ErrorCode;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -207,18 +206,6 @@ impl EmailTemplate {
                 | Self::MethodRemoved
                 | Self::TaskDone
         )
-    }
-
-    /// The lowest feature level that knows it.
-    pub(super) fn required_level(self) -> FeatureLevel {
-        match self {
-            Self::MethodAdded | Self::MethodRemoved => FeatureLevel::SEVENTH,
-            Self::FirstPassword => FeatureLevel::EIGHTH,
-            Self::PasscodeDelivery | Self::AdministratorObjection | Self::ApprovalRequest => {
-                FeatureLevel::NINTH
-            }
-            _ => FeatureLevel::START,
-        }
     }
 }
 

@@ -249,13 +249,6 @@ impl HelpdeskPolicy {
         *self == Self::default()
     }
 
-    /// Whether it uses something that the first release does not know.
-    pub(super) fn needs_seventh_level(&self) -> bool {
-        let removes_methods = self.tasks.contains(&HelpdeskTask::RemoveMethod)
-            || self.workflows.iter().any(|workflow| workflow.tasks.contains(HelpdeskTask::RemoveMethod));
-        removes_methods || self.another_way || self.offline || !self.caller_factors.is_empty()
-    }
-
     /// The workflow with this id, while operators may use it.
     #[must_use]
     pub fn workflow(&self, id: WorkflowId) -> Option<&HelpdeskWorkflow> {

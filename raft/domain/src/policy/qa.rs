@@ -14,7 +14,6 @@ use crate::authentication::secret::SecurityAnswer;
 use crate::email::EmailAddress;
 use crate::policy::workflow::QuestionCategory;
 use crate::types::document;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::QuestionId;
 use crate::types::language::Language;
 use crate::types::sealed::Sealed;
@@ -376,15 +375,14 @@ pub struct ProfileEntry {
 }
 
 impl QaProfile {
-    /// Hashes a registration for a realm at this level; `salt` draws 16 fresh random bytes for each answer.
+    /// Hashes a registration; `salt` draws 16 fresh random bytes for each answer.
     pub fn from_answers(
         answers: Vec<NewAnswer>,
-        level: FeatureLevel,
         cost: HashCost,
         mut salt: impl FnMut() -> [u8; 16],
     ) -> Result<Self, HashError> {
         let entries = answers.into_iter().map(|new_answer| {
-            let answer = AnswerHash::new(&new_answer.answer, level, cost, salt())?;
+            let answer = AnswerHash::new(&new_answer.answer, cost, salt())?;
             Ok(ProfileEntry { answer, question: new_answer.question, sealed_answer: None })
         });
         Ok(Self { entries: entries.collect::<Result<_, HashError>>()?, ..Self::default() })

@@ -3,7 +3,6 @@
 use super::scope::RoleScope;
 use super::workflow::WorkflowKind;
 use crate::directory::AccountStatus;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc::Date;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -98,10 +97,9 @@ impl Safeguards {
             && self.registration_until.is_none_or(|last| !last.is_past(now))
     }
 
-    /// Below level 10 no policy could allow it for smart-card accounts, so none refuses it.
     #[must_use]
-    pub fn allows_password(&self, status: AccountStatus, level: FeatureLevel) -> bool {
-        !status.smart_card_required || self.allow_smart_card_passwords || level < FeatureLevel::TENTH
+    pub fn allows_password(&self, status: AccountStatus) -> bool {
+        !status.smart_card_required || self.allow_smart_card_passwords
     }
 
     #[must_use]
@@ -120,18 +118,6 @@ impl Safeguards {
             || !self.inside_only_tasks.is_empty()
             || self.outside_methods.is_some()
             || self.outside_change_needs_method
-    }
-
-    pub(super) fn needs_ninth_level(&self) -> bool {
-        let at_eighth_level = Self {
-            exclude_protected: self.exclude_protected,
-            protected_groups: self.protected_groups.clone(),
-            require_notification: self.require_notification,
-            separate_counters: self.separate_counters,
-            max_failures: self.max_failures,
-            ..Self::default()
-        };
-        *self != at_eighth_level
     }
 
     #[must_use]

@@ -97,11 +97,11 @@ pub enum CensusRegistration {
     /// The user's profile was created under other requirements than the present ones.
     Outdated,
     Current,
-    /// The account is disabled or has expired. Stored only from feature level 9, since older programs cannot read it.
+    /// The account is disabled or has expired.
     Disabled,
-    /// The user needs another method for a reset from outside. Stored only from feature level 10.
+    /// The user needs another method for a reset from outside.
     InsideOnly,
-    /// The account needs a smart card, so it gets no password. This and the following are stored only from feature level 11.
+    /// The account needs a smart card, so it gets no password.
     SmartCard,
     /// The policy requires an email about a reset, and none can be sent.
     NoNotification,

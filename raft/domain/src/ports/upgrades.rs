@@ -61,11 +61,13 @@ impl UpgradeStatus {
         Some(self.level.next()).filter(|next| *next <= self.supported)
     }
 
-    /// Which nodes keep the realm from the next level, and what to do about each: a line for each.
+    /// Which nodes keep the realm from the next level, and what to do about each: a line for each. No raise
+    /// begins that would end below the floor.
     #[must_use]
     pub fn blockers(&self) -> Vec<String> {
         let Some(next) = self.next_level() else { return Vec::new() };
-        let blocking = self.nodes.iter().filter(|node| !node.supports.supports(next));
+        let blocking =
+            self.nodes.iter().filter(|node| !node.supports.supports(next.max(FeatureLevel::FLOOR)));
         blocking
             .map(|NodeSupport { node, name, supports, .. }| match supports {
                 LevelSupport::Silent => {
@@ -104,21 +106,23 @@ mod tests {
     }
 
     #[test]
-    fn each_node_that_is_not_known_to_support_the_next_level_stands_in_the_way() {
+    fn each_node_that_is_not_known_to_support_the_next_level_and_the_floor_stands_in_the_way() {
+        let below = |steps| FeatureLevel::from(FeatureLevel::FLOOR.number() - steps);
         let nodes = vec![
             node(1, known(FeatureLevel::CURRENT)),
             node(2, LevelSupport::Silent),
-            node(3, known(FeatureLevel::SIXTH)),
+            node(3, known(FeatureLevel::FLOOR)),
+            node(4, known(below(1))),
         ];
-        let mut status =
-            UpgradeStatus { level: FeatureLevel::SIXTH, supported: FeatureLevel::CURRENT, nodes };
-        let obstacles = status.blockers();
-        let named = |number: u64| obstacles.iter().any(|line| line.starts_with(&format!("node {number} ")));
-        assert_eq!([1, 2, 3].map(named), [false, true, true], "{obstacles:?}");
-        status.nodes.truncate(1);
-        assert_eq!(status.blockers(), Vec::<String>::new());
-        assert_eq!(status.next_level(), Some(FeatureLevel::SEVENTH));
+        let mut status = UpgradeStatus { level: below(3), supported: FeatureLevel::CURRENT, nodes };
+        let named = |status: &UpgradeStatus| {
+            let lines = status.blockers();
+            [1, 2, 3, 4].map(|number| lines.iter().any(|line| line.starts_with(&format!("node {number} "))))
+        };
+        assert_eq!((status.next_level(), named(&status)), (Some(below(2)), [false, true, false, true]));
+        status.level = FeatureLevel::FLOOR;
+        assert_eq!(named(&status), [false, true, true, true]);
         status.level = FeatureLevel::CURRENT;
-        assert_eq!(status.next_level(), None, "there is no level above the program's own");
+        assert_eq!((status.next_level(), named(&status)), (None, [false; 4]));
     }
 }

@@ -7,7 +7,7 @@ mod effects;
 mod summary;
 mod verdict;
 
-pub use crate::types::finding::{Effect, FULL_DISK_IMPACT, Finding, FindingCode, Severity};
+pub use crate::types::finding::{Effect, Finding, FindingCode, Severity};
 pub use summary::{Assessment, assess};
 pub use verdict::{RealmVerdict, VerdictState, reset_policies};
 
@@ -75,12 +75,6 @@ pub fn describe_lag(lag: u64) -> String {
     }
 }
 
-/// Whether every node's certificate includes the shared name, which load balancers can use to verify nodes.
-#[must_use]
-pub fn has_shared_names(status: &ClusterStatus) -> bool {
-    status.level >= FeatureLevel::SEVENTH
-}
-
 pub const NODE_BEHIND_REMEDY: &str = "After a start, wait until it has caught up. Otherwise check that its disk answers, and that the leader \
      reaches its cluster address: the firewall, the DNS record, the MTU of the path, and listen under [cluster] in its node.toml.";
 /// What to do while no majority runs.
@@ -109,15 +103,28 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
 #[must_use]
 pub fn upgrade_finding(status: &UpgradeStatus) -> Option<Finding> {
     status.next_level().filter(|_| status.blockers().is_empty())?;
-    let mut message = format!(
+    let message = format!(
         "The realm uses feature level {}, and all its nodes support a higher one. It lacks the functions and protections of the later levels.",
         status.level
     );
-    if status.level < FeatureLevel::SEVENTH {
-        message.push_str(" Load balancers identify each node by its number (node-ID.passquorum), and refuse a node that replaces another.");
-    }
     let remedy = "Run passquorum upgrade finalise on a voter. Afterwards no node can go back to the old release (ops/runbooks/upgrade.md).";
     Some(Finding::new(FindingCode::UpgradeUnfinished, message, remedy))
+}
+
+/// For a realm below the floor. `obstacle` is why the last raise has failed; only voters try one.
+#[must_use]
+pub fn floor_finding(level: FeatureLevel, obstacle: Option<&str>) -> Finding {
+    let floor = FeatureLevel::FLOOR;
+    let message = format!(
+        "The realm is at feature level {level}, and this release serves only from level {floor}. The realm rises to that by itself \
+         once every node runs a release that supports it.{}",
+        obstacle.map(|obstacle| format!(" It waits: {obstacle}.")).unwrap_or_default()
+    );
+    let remedy = "Start every node with this release. Remove a node that is lost for good: passquorum node remove ID. On a voter, \
+         passquorum status names the nodes (ops/runbooks/upgrade.md).";
+    let impact = "Nodes of this release serve no user.".to_owned();
+    let finding = Finding { impact, ..Finding::new(FindingCode::UpgradeUnfinished, message, remedy) };
+    finding.with_severity(Severity::Bad).with_effect(Effect::StopsAll)
 }
 
 /// A node's name and number, for texts.
@@ -289,7 +296,6 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
         member.role == MemberRole::Learner && member.joined_as == Some(NodeRole::Voter)
     };
     let pending = status.members.iter().filter(is_pending_voter).count();
-    let can_switch = status.level >= FeatureLevel::NINTH;
     let has_site_learner =
         status.members.iter().any(|member| member.joined_as == Some(NodeRole::SiteLearner));
     let remedy = match count + pending {
@@ -297,15 +303,11 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
             "Its standby takes over only at a clean shutdown. If the voter is lost, follow ops/runbooks/lose-site.md. Three voters also \
              survive a crash."
         }
-        1 if status.level >= FeatureLevel::TENTH && has_site_learner => {
+        1 if has_site_learner => {
             "Let a site learner take over whenever you stop it: passquorum node set-standby ID. To move the vote now: \
              passquorum node switch --to ID. If it is lost, follow ops/runbooks/lose-site.md."
         }
-        1 if can_switch && has_site_learner => {
-            "Before you stop it, move its vote to a site learner: passquorum node switch --to ID. If it is lost, follow \
-             ops/runbooks/lose-site.md."
-        }
-        2 if can_switch && pending == 0 => {
+        2 if pending == 0 => {
             "With two servers, or after an interrupted switch, keep one voter: passquorum node switch --to ID. Otherwise let \
              one more node join: passquorum token create --role voter"
         }

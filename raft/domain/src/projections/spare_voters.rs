@@ -50,7 +50,7 @@ mod tests {
             })
         });
         let members: Vec<_> = members.collect();
-        let status = json!({ "node": 1, "term": 1, "revision": 1, "quorum": quorum, "clock_fit": true, "members": members });
+        let status = json!({ "node": 1, "term": 1, "revision": 1, "quorum": quorum, "clock_fit": true, "takes_part": true, "members": members });
         serde_json::from_value(status).unwrap()
     }
 

@@ -48,7 +48,7 @@ mod webhook;
 pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
 
 use crate::authentication::email_code::EmailCode;
-use crate::config::InvalidField;
+use crate::config::{InvalidField, ValidationRules};
 #[cfg(feature = "planted")]
 use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
@@ -263,6 +263,14 @@ impl<'a> ApplyContext<'a> {
 
     fn remove_cells(&mut self, keys: Vec<CellKey>) {
         keys.into_iter().for_each(|key| self.state.edit().remove_cell(key));
+    }
+
+    fn validation_rules(&self) -> ValidationRules {
+        if self.state.level >= FeatureLevel::EIGHTH {
+            ValidationRules::Current
+        } else {
+            ValidationRules::Original
+        }
     }
 
     /// Refuses a configuration, in the form of the realm's feature level.

@@ -6,7 +6,6 @@
 mod erasure;
 mod flat;
 mod group;
-mod levels;
 
 pub use erasure::ErasedNotes;
 pub use flat::{EventOutcome, FlatRecord};

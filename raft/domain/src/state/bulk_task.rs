@@ -8,7 +8,6 @@ use crate::authentication::email_code::SealedEmail;
 use crate::state::RealmState;
 use crate::state::audit::Actor;
 use crate::state::ticket::TicketResult;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{BulkTaskId, ConnectionId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -195,21 +194,6 @@ pub enum BulkStep {
         plan: BulkPlan,
         users: Sealed,
     },
-}
-
-impl BulkStep {
-    pub(crate) fn required_level(&self) -> FeatureLevel {
-        match self {
-            Self::Notify(_) | Self::Announce { .. } => FeatureLevel::NINTH,
-            Self::Request { .. }
-            | Self::Approve
-            | Self::Stop
-            | Self::Take { .. }
-            | Self::Finish { .. }
-            | Self::Hold { .. }
-            | Self::Propose { .. } => FeatureLevel::SEVENTH,
-        }
-    }
 }
 
 impl BulkTask {

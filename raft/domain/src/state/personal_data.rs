@@ -150,15 +150,20 @@ impl PersonRemoval {
         }
     }
 
-    pub fn places(&self, level: FeatureLevel) -> impl Iterator<Item = Place> {
-        Place::ALL.iter().copied().filter(move |place| match place.reach() {
-            // Older programs apply the same removal.
-            _ if *place == Place::Invitation && level < FeatureLevel::ELEVENTH => {
-                self.removal >= Removal::Leaver
-            }
+    #[must_use]
+    pub fn reaches(&self, place: Place) -> bool {
+        match place.reach() {
             Reach::From(narrowest) => self.removal >= narrowest,
             Reach::OnceDeleted => self.is_deleted,
             Reach::Never => false,
+        }
+    }
+
+    /// The places that a log entry of this feature level empties.
+    pub(super) fn places(&self, level: FeatureLevel) -> impl Iterator<Item = Place> {
+        Place::ALL.iter().copied().filter(move |place| match place {
+            Place::Invitation if level < FeatureLevel::ELEVENTH => self.removal >= Removal::Leaver,
+            _ => self.reaches(*place),
         })
     }
 }

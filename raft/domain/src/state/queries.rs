@@ -98,6 +98,12 @@ impl RealmState {
         self.level
     }
 
+    /// Whether the realm waits for its raise to [`FeatureLevel::FLOOR`], and so serves nobody.
+    #[must_use]
+    pub fn is_below_floor(&self) -> bool {
+        self.realm.is_some() && self.level < FeatureLevel::FLOOR
+    }
+
     /// Refuses a realm from before the first release.
     ///
     /// # Errors

@@ -3,7 +3,6 @@
 use crate::authentication::grant::TokenRoot;
 use crate::state::audit::Actor;
 use crate::state::instance::NodeRole;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId};
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
@@ -99,22 +98,6 @@ impl ApiScope {
         Self::FirstPassword,
         Self::Reports,
     ];
-
-    /// The lowest feature level that allows a token with this scope.
-    #[must_use]
-    pub fn required_level(self) -> FeatureLevel {
-        match self {
-            Self::Read
-            | Self::Labels
-            | Self::Config
-            | Self::Nodes
-            | Self::Backup
-            | Self::Profiles
-            | Self::Workflows
-            | Self::Helpdesk => FeatureLevel::START,
-            Self::FirstPassword | Self::Reports => FeatureLevel::EIGHTH,
-        }
-    }
 
     /// Its name in JSON and on the command line.
     #[must_use]

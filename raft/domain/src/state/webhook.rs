@@ -5,7 +5,6 @@
 
 use super::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use crate::types::time::{Span, Timestamp};
 use crate::webhook::{EventGroup, Webhook};
@@ -131,20 +130,6 @@ pub enum WebhookStep {
     /// The leader is starting a delivery.
     #[serde(rename = "TakenUp")]
     Started,
-}
-
-impl WebhookStep {
-    /// The lowest feature level that allows this step.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        match self {
-            Self::Started | Self::Failed(WebhookError::Suspended | WebhookError::Unconfirmed) => {
-                FeatureLevel::SEVENTH
-            }
-            Self::Failed(WebhookError::NoToken) => FeatureLevel::EIGHTH,
-            Self::Delivered { .. } | Self::Skipped { .. } | Self::Failed(_) => FeatureLevel::START,
-        }
-    }
 }
 
 /// A range of the audit, with the records for one webhook. The same two ends give the same records, as long

@@ -1,6 +1,5 @@
 //! Network addresses as operators write them. Nothing here resolves a name.
 
-use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
@@ -134,12 +133,6 @@ impl SiteUrl {
     #[must_use]
     pub fn prefix(&self) -> &str {
         self.split().1
-    }
-
-    /// The lowest feature level that allows this URL.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        if self.prefix().is_empty() { FeatureLevel::START } else { FeatureLevel::EIGHTH }
     }
 
     fn split(&self) -> (&str, &str) {
@@ -367,10 +360,7 @@ mod tests {
             (url.origin().as_str(), url.prefix()),
             ("https://xn--bro-hoa.example:8443", "/it/pwreset")
         );
-        assert_eq!(
-            (url.authority().as_str(), url.required_level()),
-            ("xn--bro-hoa.example:8443", FeatureLevel::EIGHTH)
-        );
+        assert_eq!(url.authority().as_str(), "xn--bro-hoa.example:8443");
         for path in ["//x", "/a/../b", "/a?b", "/a\"b", "/self-service/", "/x/PMUser", "/%61"] {
             assert!(format!("https://pw.example{path}").parse::<SiteUrl>().is_err(), "{path}");
         }

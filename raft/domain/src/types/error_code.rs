@@ -118,7 +118,7 @@ codes! {
     UpgradeNotReady = "PQ-UPGRADE-NOT-READY", "Not every node supports the realm's next feature level, so the upgrade is not finished; nothing was changed.",
         "Upgrade and start each node that the message names, or remove it. Then run passquorum upgrade finalise again.";
     UpgradeUnfinished = "PQ-UPGRADE-UNFINISHED", "This needs a higher feature level than the realm runs at, so nothing was done.",
-        "Upgrade every node and check passquorum upgrade status. Then run passquorum upgrade finalise.";
+        "Upgrade every node, and run passquorum status on a voter: it says what the realm waits for, such as passquorum upgrade finalise.";
     ProgramTooOld = "PQ-PROGRAM-TOO-OLD", "The realm, or the data, is at a feature level that this program does not support; nothing was changed.",
         "Use the release that wrote it, or a newer one. After an upgrade is finished, you can go back only with a backup from before the upgrade.";
     NoNode = "PQ-NO-NODE", "The load balancer reached no node, so nothing was done.",

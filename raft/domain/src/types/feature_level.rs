@@ -6,6 +6,8 @@
 //! allows a node to go back by one release. The level only rises, by one at a time, once every node supports the
 //! next.
 //!
+//! The state replays the log of every level. Everything else runs only from [`FeatureLevel::FLOOR`] on, and names no level up to it.
+//!
 //! `apply` never compares with [`FeatureLevel::CURRENT`]: programs of different releases apply the same entries,
 //! and must reach the same state. A program stops when the state is above what it supports.
 
@@ -19,8 +21,7 @@ use std::fmt;
 pub struct FeatureLevel(u32);
 
 impl FeatureLevel {
-    /// The level of every new state. While a realm is created it rises from here, one by one. It serves no
-    /// users before it has reached [`Self::SIXTH`].
+    /// The level at which every realm's log begins. It rises from here, one by one, while the realm is created.
     pub const START: Self = Self(1);
     /// The lowest level that a realm runs at: that of the first release, 94daba4.
     pub const SIXTH: Self = Self(6);
@@ -34,12 +35,15 @@ impl FeatureLevel {
     pub const NINTH: Self = Self(9);
     /// The level of release 0e2f6011. Adds the basis of grants, and suspended methods.
     pub const TENTH: Self = Self(10);
-    /// Adds the time at which a rollback was accepted, the voters' check for a newer copy, the roots of tokens, and the dates of
+    /// The level of release 66eb5fee. Adds the time at which a rollback was accepted, the roots of tokens, and the dates of
     /// sponsors' passwords. An unlock or a reset clears the counter of wrong passwords.
     pub const ELEVENTH: Self = Self(11);
+    pub const TWELFTH: Self = Self(12);
 
+    /// The lowest level at which this program serves: that of the previous release. A realm below it is raised to it.
+    pub const FLOOR: Self = Self::ELEVENTH;
     /// The highest level that this program supports.
-    pub const CURRENT: Self = Self::ELEVENTH;
+    pub const CURRENT: Self = Self::TWELFTH;
 
     /// The level after this one.
     #[must_use]

@@ -9,8 +9,6 @@ use std::collections::BTreeSet;
 
 const MAX_DIAGNOSTIC_CHARS: usize = 300;
 const MAX_TEXT_CHARS: usize = 2000;
-/// Nodes of 0.4 tell a full disk from one that is nearly full by these words.
-pub const FULL_DISK_IMPACT: &str = "The disk is full, so the next change may stop the node.";
 
 /// One problem. Its code, node and subject identify it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -102,23 +100,6 @@ impl Finding {
         })
     }
 
-    /// Nodes of 0.4 send no effects. They tell these apart by the impact, which therefore keeps its words.
-    pub(super) fn infer_older_effect(&mut self) {
-        let has_usual_impact = self.impact == self.code.impact();
-        let inferred = match self.code {
-            _ if self.impact == FULL_DISK_IMPACT => Effect::StopsWrites,
-            FindingCode::MailFailing if has_usual_impact && self.subject == "outbox" => {
-                Effect::StopsEmailCodes
-            }
-            FindingCode::ProviderFailing if has_usual_impact => Effect::StopsSome,
-            FindingCode::ResetsRefused if has_usual_impact && self.severity == Severity::Bad => {
-                Effect::StopsSome
-            }
-            _ => return,
-        };
-        self.effect.get_or_insert(inferred);
-    }
-
     #[must_use]
     pub fn stops_writes(&self) -> bool {
         self.effect() == Effect::StopsWrites
@@ -156,12 +137,6 @@ pub(crate) fn merge_findings(mut findings: Vec<Finding>) -> Vec<Finding> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_finding_of_the_earlier_release_reads() {
-        let finding: Finding = serde_json::from_str(r#"{"severity":"bad","what":"a","remedy":"b"}"#).unwrap();
-        assert_eq!((finding.code, finding.severity), (FindingCode::Other, Severity::Bad));
-    }
 
     #[test]
     fn an_effect_of_a_newer_program_leaves_the_decision_to_the_code() {

@@ -124,7 +124,6 @@ impl HealthReport {
 
     pub(super) fn sanitize(&mut self) {
         self.findings.iter_mut().for_each(Finding::sanitize);
-        self.findings.iter_mut().for_each(Finding::infer_older_effect);
         for expiry in &mut self.expiries {
             expiry.subject = sanitize_text(&expiry.subject);
         }
@@ -145,11 +144,7 @@ impl HealthReport {
 
     /// An attacker may control a DMZ node, so it is believed only about itself, and cannot lower the verdict.
     pub(super) fn restrict_to_dmz_node(self, node: NodeId) -> Self {
-        let findings = self.findings.into_iter().filter(|finding| {
-            // Nodes of 0.4, to which this report is relayed, take these two for the verdict at any severity.
-            finding.node == Some(node)
-                && !matches!(finding.code, FindingCode::SetupUnfinished | FindingCode::TestCopy)
-        });
+        let findings = self.findings.into_iter().filter(|finding| finding.node == Some(node));
         let cap = |finding: Finding| Finding {
             severity: finding.severity.max(Severity::Warning),
             effect: Some(Effect::None),

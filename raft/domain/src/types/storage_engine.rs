@@ -1,6 +1,5 @@
 //! The storage engine of a node, as operators name it.
 
-use super::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -13,29 +12,9 @@ pub enum StorageEngine {
     Sled,
 }
 
-/// A node was told to use an engine that the programs of its realm's feature level cannot read.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "the engine journal needs feature level 7, and the realm is at level {0}: until then the log stays in sled, so that the \
-     earlier program can open it. Choose sled or no engine (--engine, or storage.engine in node.toml), or first run: passquorum \
-     upgrade finalise"
-)]
-pub struct JournalUnsupportedError(pub FeatureLevel);
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use journal or sled")]
 pub struct ParseStorageEngineError;
-
-impl StorageEngine {
-    /// Refuses an engine that a realm at this level does not allow.
-    pub fn check(self, level: FeatureLevel) -> Result<(), JournalUnsupportedError> {
-        if self == Self::Journal && level < FeatureLevel::SEVENTH {
-            Err(JournalUnsupportedError(level))
-        } else {
-            Ok(())
-        }
-    }
-}
 
 impl fmt::Display for StorageEngine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

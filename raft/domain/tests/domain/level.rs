@@ -98,10 +98,21 @@ fn a_refused_configuration_is_remembered_in_words_at_the_sixth_level_and_without
 }
 
 #[test]
-fn a_new_epoch_goes_on_at_the_level() {
-    let mut state = two();
-    act(&mut state, 10, raise(FIRST, FIRST.next(), &[1, 2])).unwrap();
-    let founder = FirstNode::Recovered(NodeId(1));
-    state.begin_epoch(NewEpoch { epoch: 9, founder, at: Timestamp(START), index: 4 }).unwrap();
-    assert_eq!(state.level(), FIRST.next());
+fn a_new_epoch_raises_a_realm_to_the_floor_after_its_first_record_and_keeps_a_higher_level() {
+    for (before, after) in
+        [(FeatureLevel::SIXTH, FeatureLevel::FLOOR), (FeatureLevel::CURRENT, FeatureLevel::CURRENT)]
+    {
+        let mut state = two();
+        for from in (1..before.number()).map(FeatureLevel::from) {
+            act(&mut state, 20 + u64::from(from.number()), raise(from, from.next(), &[1, 2])).unwrap();
+        }
+        let records = state.audit().count();
+        let founder = FirstNode::Recovered(NodeId(1));
+        state.begin_epoch(NewEpoch { epoch: 9, founder, at: Timestamp(START), index: 4 }).unwrap();
+        assert_eq!(state.level(), after);
+        let events: Vec<_> = state.audit().skip(records).map(|record| record.event.clone()).collect();
+        assert_eq!(events[0], AuditEvent::RealmRecovered { epoch: 9, index: 4 });
+        let steps = (before.number() + 1..=after.number()).map(|level| AuditEvent::LevelRaised(level.into()));
+        assert!(events.ends_with(&steps.collect::<Vec<_>>()), "{events:?}");
+    }
 }

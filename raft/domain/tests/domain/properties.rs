@@ -7,11 +7,10 @@ use crate::commands::{
 use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
 use passquorum_domain::state::audit::{Actor, verify_chain};
-use passquorum_domain::state::command::{Action, Command, TrustChange};
+use passquorum_domain::state::command::{Action, Command, GrantStep, TrustChange};
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::state::ticket::{Ticket, TicketResult, TicketState};
 use passquorum_domain::state::{CellKey, RealmState, StateCell};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
@@ -245,8 +244,11 @@ fn issued_passcode(action: Action, at: Timestamp) -> Option<(KeyedHash, (KeyedHa
             Some((link.subject, (link.secret, link.until)))
         }
         Action::Trust(_, change) => match *change {
-            TrustChange::Grant(step, basis) => {
-                issued_passcode(step.into_action(basis.0, FeatureLevel::NINTH), at)
+            TrustChange::Grant(GrantStep::Passcode(new), _) => {
+                issued_passcode(Action::IssueHelpdeskPasscode(new), at)
+            }
+            TrustChange::Grant(GrantStep::Link { link, .. }, _) => {
+                issued_passcode(Action::IssueLimitedLink(link), at)
             }
             _ => None,
         },

@@ -47,5 +47,5 @@ fn a_restore_may_push_the_oldest_records_out_of_a_full_audit_window() {
     }
     let survivors = assert_survivors_are_kept(&state);
     let kept = survivors.iter().filter(|key| matches!(key, CellKey::Audit(_))).count() as u64;
-    assert!((AUDIT_WINDOW - 10..AUDIT_WINDOW).contains(&kept), "{kept}");
+    assert!((AUDIT_WINDOW - 20..AUDIT_WINDOW).contains(&kept), "{kept}");
 }

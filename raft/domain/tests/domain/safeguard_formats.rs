@@ -15,7 +15,6 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::{CellKey, RealmState};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ApprovalId, PolicyId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -86,10 +85,9 @@ fn present_cells(state: &RealmState) -> Vec<CellKey> {
 }
 
 #[test]
-fn the_actions_need_level_9_and_come_back_from_the_log() {
+fn the_actions_come_back_from_the_log() {
     let format = bincode::config::standard();
     for action in actions() {
-        assert_eq!(action.required_level(), FeatureLevel::NINTH);
         let bytes = bincode::serde::encode_to_vec(&action, format).unwrap();
         let (decoded, _): (Action, usize) = bincode::serde::decode_from_slice(&bytes, format).unwrap();
         assert_eq!(decoded, action);

@@ -9,7 +9,6 @@ use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::placement::{Placement, PlacementChange};
 use passquorum_domain::state::token::JoinToken;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -197,14 +196,6 @@ fn a_host_that_joins_again_keeps_its_placement() {
         world.state.placement(NodeId(3)),
         Placement { zone: "cloud".parse().ok(), tie_breaker: true, standby: false }
     );
-}
-
-#[test]
-fn removing_a_zone_and_marking_a_standby_need_level_ten() {
-    for change in [PlacementChange::NoZone, PlacementChange::Standby(true), PlacementChange::Standby(false)] {
-        assert_eq!(Action::PlaceNode(TWO, change.clone()).required_level(), FeatureLevel::TENTH);
-        assert_eq!(AuditEvent::NodePlaced(TWO, change).required_level(), FeatureLevel::TENTH);
-    }
 }
 
 #[test]

@@ -222,7 +222,6 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
         world.step(&siem, from, WebhookStep::Started),
         Err(Rejection::ConditionFailed { current: Some(last) })
     );
-    assert_eq!(WebhookStep::Started.required_level(), FeatureLevel::SEVENTH);
 }
 
 #[test]

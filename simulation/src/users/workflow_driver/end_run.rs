@@ -10,10 +10,10 @@ use passquorum_domain::types::ids::KeyedHash;
 use rand::RngExt as _;
 
 impl WorkflowDriver {
-    /// Whether the user leaves the task at this page. Only a realm at the newest feature level remembers that.
+    /// Whether the user leaves the task at this page.
     pub(super) fn leaves(&mut self, page: &ParsedPage, form: &ParsedForm) -> bool {
         let holds_proof = page.heading() == NEW_PASSWORD_HEADING && !form.has("current");
-        let can = self.people.sites.post.is_some() && self.manner == UserBehaviour::Honest && holds_proof;
+        let can = self.manner == UserBehaviour::Honest && holds_proof;
         can && self.browser.rng.random_bool(0.25)
     }
 

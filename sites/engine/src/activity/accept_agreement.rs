@@ -58,22 +58,19 @@ impl ActivityHandler for AcceptAgreement {
     }
 }
 
-pub(super) fn split_paragraphs(text: &str) -> Vec<String> {
+fn split_paragraphs(text: &str) -> Vec<String> {
     let text = text.replace("\r\n", "\n");
     let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
     paragraphs.map(str::to_owned).collect()
 }
 
-pub(super) fn build_form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
+fn build_form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
     let accept = StepField::new("accept", texts.text("accept"), InputKind::Checkbox);
     let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).with_fields([accept]);
     StepForm { text: paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }
 
-pub(super) async fn render_text(
-    context: &RunContext<'_>,
-    settings: &AcceptAgreement,
-) -> Result<String, AppError> {
+async fn render_text(context: &RunContext<'_>, settings: &AcceptAgreement) -> Result<String, AppError> {
     let record = match context.user().filter(|_| context.is_authenticated()) {
         Some(user) => Some(context.open_directory(user).await?.read_user(user).await?),
         None => None,

@@ -124,7 +124,7 @@ impl ActivityHandler for QuestionAuthentication {
     }
 }
 
-pub(super) async fn load_questions(
+async fn load_questions(
     context: &RunContext<'_>,
     settings: &QuestionAuthentication,
 ) -> Result<Vec<String>, AppError> {
@@ -132,7 +132,7 @@ pub(super) async fn load_questions(
     Ok(select_questions(context, settings, profile.as_ref())?.texts)
 }
 
-pub(super) fn build_form(questions: &[String], texts: &Texts) -> StepForm {
+fn build_form(questions: &[String], texts: &Texts) -> StepForm {
     let field = |(index, text): (usize, &String)| {
         StepField::text_input(format!("answer-{index}"), texts.translate_default(text), TextInputKind::Secret)
     };

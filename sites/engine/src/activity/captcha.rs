@@ -16,10 +16,12 @@ use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextInputKind};
+use crate::visitor::variant_index::VariantIndex;
 use data_encoding::HEXLOWER;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::Captcha;
 use passquorum_domain::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 
 /// The form field that sends the challenge back.
@@ -68,12 +70,11 @@ impl ActivityHandler for Captcha {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
-        let challenge = CaptchaCheck::for_step(context, *self).page_challenge(input)?;
-        Ok(build_form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
+        Ok(CaptchaCheck::for_step(context, *self).view(input)?.into_form(texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(build_form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), context.texts))
+        Some(CaptchaView::new("example".to_owned(), (3, 4), *self).into_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -97,14 +98,14 @@ pub struct CaptchaCheck<'a> {
     pub derive_bytes: Box<DeriveBytesFn<'a>>,
 }
 
-pub(super) struct CaptchaChallenge {
+struct CaptchaChallenge {
     issued_at: Timestamp,
-    pub(super) text: String,
-    pub(super) terms: (u8, u8),
+    text: String,
+    terms: (u8, u8),
 }
 
 impl<'a> CaptchaCheck<'a> {
-    pub(super) fn for_step(context: &'a RunContext<'_>, settings: Captcha) -> Self {
+    fn for_step(context: &'a RunContext<'_>, settings: Captcha) -> Self {
         let position = u32::try_from(context.progress.position).unwrap_or(u32::MAX);
         let ports = &context.app.ports;
         let derive_bytes = move |purpose: &str| context.progress.derive_bytes(ports, purpose, position);
@@ -133,15 +134,16 @@ impl<'a> CaptchaCheck<'a> {
         self.settings.pause.0.checked_sub(waited.0).filter(|remaining| *remaining > 0).map(Span)
     }
 
-    /// The form's challenge until the delay is over, and otherwise a new one.
-    pub(super) fn page_challenge(&self, form: Option<&FormData>) -> Result<CaptchaChallenge, AppError> {
+    /// Has the form's challenge until the delay is over, and otherwise a new one.
+    pub(crate) fn view(&self, form: Option<&FormData>) -> Result<CaptchaView, AppError> {
         let previous = match form {
             Some(form) => {
                 self.submitted_challenge(form)?.filter(|previous| self.remaining_delay(previous).is_some())
             }
             None => None,
         };
-        previous.map_or_else(|| self.challenge_at(self.ports.now()), Ok)
+        let challenge = previous.map_or_else(|| self.challenge_at(self.ports.now()), Ok)?;
+        Ok(CaptchaView::new(challenge.text, challenge.terms, self.settings))
     }
 
     /// Returns the errors in the answer. Empty if the visitor passes.
@@ -179,35 +181,48 @@ impl CaptchaChallenge {
     }
 }
 
-pub(super) fn pause_seconds(settings: Captcha) -> u32 {
-    u32::try_from(settings.pause.0.div_ceil(1000)).unwrap_or(u32::MAX)
+/// What the page of a CAPTCHA shows. DMZ nodes get it before a search, so its serialized form must not change.
+#[derive(Serialize, Deserialize)]
+pub struct CaptchaView {
+    variant: VariantIndex<8>,
+    /// The input of the browser's computation.
+    challenge: String,
+    /// The number of leading zero bits that the result must have.
+    bits: u8,
+    /// The two numbers to add.
+    terms: (u8, u8),
+    /// The minimum time for an answer, in seconds.
+    pause: u32,
 }
 
-/// The form takes a proof of work or the answer to a question. Either is enough.
-pub(super) fn build_form(
-    challenge: String,
-    bits: u8,
-    terms: (u8, u8),
-    pause: u32,
-    texts: &Texts,
-) -> StepForm {
-    const SUM_FIELD: &str = "sum";
-    let question = texts.format(&MessageKey("captcha-sum").with("one", terms.0).with("other", terms.1));
-    let wait = (pause > 0).then(|| texts.format(&MessageKey("captcha-pause").with("count", pause)));
-    let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
-    let work = InputKind::Work { challenge: challenge.clone(), bits, fallback_field: SUM_FIELD.to_owned() };
-    StepForm::new("Captcha", texts.text("captcha-title"), texts)
-        .with_text(Paragraph::muted([texts.text("captcha-lead")]))
-        .with_fields([
-            StepField {
-                value: challenge,
-                ..StepField::new(CHALLENGE_FIELD, String::new(), InputKind::Fixed)
-            },
-            StepField { is_required: false, ..StepField::new("work", String::new(), work) },
-            StepField {
-                is_required: false,
-                hints,
-                ..StepField::text_input(SUM_FIELD, question, TextInputKind::Number).with_length(None, 9)
-            },
-        ])
+impl CaptchaView {
+    fn new(challenge: String, terms: (u8, u8), settings: Captcha) -> Self {
+        let pause = u32::try_from(settings.pause.0.div_ceil(1000)).unwrap_or(u32::MAX);
+        Self { variant: VariantIndex, challenge, bits: settings.difficulty, terms, pause }
+    }
+
+    /// The form takes a proof of work or the answer to a question. Either is enough.
+    pub fn into_form(self, texts: &Texts) -> StepForm {
+        const SUM_FIELD: &str = "sum";
+        let Self { challenge, bits, terms, pause, .. } = self;
+        let question = texts.format(&MessageKey("captcha-sum").with("one", terms.0).with("other", terms.1));
+        let wait = (pause > 0).then(|| texts.format(&MessageKey("captcha-pause").with("count", pause)));
+        let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
+        let work =
+            InputKind::Work { challenge: challenge.clone(), bits, fallback_field: SUM_FIELD.to_owned() };
+        StepForm::new("Captcha", texts.text("captcha-title"), texts)
+            .with_text(Paragraph::muted([texts.text("captcha-lead")]))
+            .with_fields([
+                StepField {
+                    value: challenge,
+                    ..StepField::new(CHALLENGE_FIELD, String::new(), InputKind::Fixed)
+                },
+                StepField { is_required: false, ..StepField::new("work", String::new(), work) },
+                StepField {
+                    is_required: false,
+                    hints,
+                    ..StepField::text_input(SUM_FIELD, question, TextInputKind::Number).with_length(None, 9)
+                },
+            ])
+    }
 }

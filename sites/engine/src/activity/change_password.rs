@@ -19,7 +19,6 @@ use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 const PASSED_PASSWORD: u16 = 1;
 
@@ -132,11 +131,9 @@ impl ActivityHandler for ChangePassword {
     }
 }
 
-/// Whether the page asks only for the current password. Programs of feature level 9 cannot take that form.
+/// Whether the page asks only for the current password.
 fn verifies_first(context: &RunContext<'_>) -> Result<bool, AppError> {
-    Ok(context.is_anonymous()
-        && (needs_method(context)?
-            || (context.is_in_browser() && context.app.ports.has_level(FeatureLevel::TENTH))))
+    Ok(context.is_anonymous() && (needs_method(context)? || context.is_in_browser()))
 }
 
 fn needs_method(context: &RunContext<'_>) -> Result<bool, AppError> {
@@ -164,7 +161,7 @@ async fn verify_user(context: &RunContext<'_>, form: &FormData) -> Result<StepRe
 }
 
 /// The rules that the page may show.
-pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
+async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
     let rules = if context.is_anonymous() {
         UserRules::for_anonymous(context.config(), context.policy()?)
     } else {

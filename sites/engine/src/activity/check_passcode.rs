@@ -151,7 +151,7 @@ async fn resolve_passcode(
     Ok((source, if has_ended { KeyedHash(secret.0.map(|byte| !byte)) } else { secret }))
 }
 
-pub(super) fn build_form(texts: &Texts) -> StepForm {
+fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
         .with_text(Paragraph::muted([texts.text("passcode-lead")]))
         .with_fields([StepField::text_input("passcode", texts.text("passcode"), TextInputKind::Passcode)

@@ -19,7 +19,6 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use remaining::{OfferedMethod, RemainingMethods};
 
 /// The field of the button that leads back to the choice.
@@ -52,7 +51,7 @@ impl ActivityHandler for AuthenticationMethods {
         let has_passed = context.progress.activity_state.passed_methods != 0;
         if let Some((_, method)) = selected_method(context, self) {
             let mut page = handler(&method.to_activity()).show(context, input, texts).await?;
-            if !context.merges_pages()
+            if !context.is_in_browser()
                 || available_methods(context, self).await.is_ok_and(|all| all.len() > 1)
             {
                 return Ok(with_back_button(page, texts));
@@ -60,9 +59,7 @@ impl ActivityHandler for AuthenticationMethods {
             page.text.splice(..0, has_passed.then(|| texts.text("methods-another-lead").into()));
             return Ok(page);
         }
-        if needs_legacy_form(context) {
-            return Ok(build_legacy_form(&self.offered, texts));
-        }
+
         let texts = context.texts();
         let offers = available_methods(context, self).await?;
         let mut form = match build_code_page(context, &offers).await? {
@@ -139,12 +136,7 @@ pub(super) async fn can_pass_list(context: &RunContext<'_>) -> Result<bool, AppE
     Ok(!matches!(RemainingMethods::for_user(context, &choice, 0).await?, RemainingMethods::TooFew))
 }
 
-/// Whether nodes of the first release may draw the choice. They know it only as the list of all methods.
-fn needs_legacy_form(context: &RunContext<'_>) -> bool {
-    context.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH
-}
-
-pub(super) fn selected_method<'m>(
+fn selected_method<'m>(
     context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
 ) -> Option<OfferedMethod<'m>> {
@@ -161,13 +153,13 @@ fn with_selection(context: &RunContext<'_>, method: Option<u8>) -> RunProgress {
 /// A choice of one is no page.
 fn only_method(context: &RunContext<'_>, offers: &[OfferedMethod<'_>]) -> Option<u8> {
     let [(index, method)] = offers else { return None };
-    (context.merges_pages() && !method.factor().is_some_and(code_page::takes)).then_some(*index)
+    (context.is_in_browser() && !method.factor().is_some_and(code_page::takes)).then_some(*index)
 }
 
 /// The method whose own fields a form has in place of a choice. It is looked up among all methods that are not passed yet, since a repeated
 /// form may have used up the last recovery code.
 fn implied_method(context: &RunContext<'_>, methods: &AuthenticationMethods, form: &FormData) -> Option<u8> {
-    if !context.merges_pages() || form.text(StepForm::METHOD_FIELD).is_some() {
+    if !context.is_in_browser() || form.text(StepForm::METHOD_FIELD).is_some() {
         return None;
     }
     let mut open = remaining::with_indices(&methods.offered);
@@ -187,7 +179,7 @@ async fn build_code_page(
     context: &RunContext<'_>,
     offers: &[OfferedMethod<'_>],
 ) -> Result<Option<StepForm>, AppError> {
-    if !context.merges_pages() {
+    if !context.is_in_browser() {
         return Ok(None);
     }
     let (on_page, others): (Vec<OfferedMethod<'_>>, Vec<_>) =
@@ -206,7 +198,7 @@ async fn available_methods<'m>(
     context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
 ) -> Result<Vec<OfferedMethod<'m>>, AppError> {
-    if context.is_anonymous() || needs_legacy_form(context) {
+    if context.is_anonymous() {
         let mut offers = remaining::with_indices(&methods.offered);
         offers.retain(|(_, method)| !methods.is_supplement(method));
         return Ok(offers);
@@ -283,11 +275,6 @@ async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
     Ok(AppError::new(ErrorCode::Forbidden).with_message(reason))
 }
 
-/// The choice as nodes of the first release describe it.
-pub(super) fn build_legacy_form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm {
-    build_form(&remaining::with_indices(offered), &FactorSettings::default(), texts)
-}
-
 fn build_form(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
     StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
         .with_text(Paragraph::muted([texts.text("methods-lead")]))
@@ -311,7 +298,7 @@ fn choice_field(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &
 }
 
 /// Adds the button that leads back to the choice of methods.
-pub(super) fn with_back_button(mut form: StepForm, texts: &Texts) -> StepForm {
+fn with_back_button(mut form: StepForm, texts: &Texts) -> StepForm {
     form.buttons.push(StepButton::new(OTHER_METHOD_BUTTON, texts.text("choose-another-way")));
     form
 }

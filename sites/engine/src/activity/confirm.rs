@@ -54,7 +54,7 @@ pub(super) async fn show_code_page(
     factors: &[Factor],
 ) -> Result<Option<StepForm>, AppError> {
     let (on_page, others): (Vec<_>, Vec<_>) =
-        factors.iter().partition(|factor| context.merges_pages() && code_page::takes(factor));
+        factors.iter().partition(|factor| context.is_in_browser() && code_page::takes(factor));
     let Some(mut page) = code_page::build(context, &on_page).await? else { return Ok(None) };
     let settings = &context.config().general.factors;
     page.buttons.extend(others.into_iter().filter_map(|factor| button(factor, settings, &context.texts())));
@@ -62,7 +62,7 @@ pub(super) async fn show_code_page(
 }
 
 fn only_factor<'f>(context: &RunContext<'_>, factors: &'f [Factor]) -> Option<&'f Factor> {
-    factors.first().filter(|_| factors.len() == 1 && context.merges_pages())
+    factors.first().filter(|_| factors.len() == 1 && context.is_in_browser())
 }
 
 /// The factor whose code or passkey a form has.
@@ -76,7 +76,7 @@ pub(super) fn submitted_factor(
     let is_spent = !credentials::has_usable(&state, context.subject(), CredentialKind::RecoveryCodes);
     let has_code_page = factors.is_empty() || factors.iter().any(code_page::takes);
     code_page::submitted_factor(form, |factor| {
-        context.merges_pages()
+        context.is_in_browser()
             && (factors.contains(factor) || (has_code_page && is_spent && *factor == Factor::RecoveryCode))
     })
 }

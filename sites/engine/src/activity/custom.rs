@@ -16,7 +16,6 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::language::Language;
-use serde::{Deserialize, Serialize};
 
 #[async_methods]
 impl ActivityHandler for CustomActivity {
@@ -97,8 +96,7 @@ pub struct LocalizedCustomForm {
     pub option_labels: Vec<Vec<String>>,
 }
 
-/// A field of such a form. Nodes exchange it, so its serialized form must not change.
-#[derive(Debug, Serialize, Deserialize)]
+/// A field of such a form.
 pub struct CustomField {
     /// The name under which the form sends it.
     pub name: String,
@@ -108,7 +106,7 @@ pub struct CustomField {
 }
 
 /// The form with the texts of its script.
-pub(super) async fn load_form(
+async fn load_form(
     context: &RunContext<'_>,
     settings: &CustomActivity,
     input: Option<&FormData>,

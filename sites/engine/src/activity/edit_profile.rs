@@ -25,7 +25,6 @@ use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::language::Language;
-use serde::{Deserialize, Serialize};
 
 #[async_methods]
 impl ActivityHandler for EditProfile {
@@ -114,9 +113,7 @@ impl ActivityHandler for EditProfile {
             .into_iter();
         let cost = app.settings.answer_cost;
         let sealed_answers = stored_answers::seal_all(&*app.ports.vault, user.guid, qa, &answers)?;
-        let level = app.ports.consensus.local_state().level();
-        let register =
-            move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
+        let register = move || QaProfile::from_answers(answers, cost, || salts.next().unwrap_or_default());
         let profile = stored_answers::attach(app.hasher.run(register).await??, sealed_answers);
         let former = profile_store::open(&app.ports, &user, &expected).into_profile().unwrap_or_default();
         let profile = QaProfile { entries: profile.entries, ..former };
@@ -133,20 +130,17 @@ impl ActivityHandler for EditProfile {
     }
 }
 
-/// One question and answer of the registration form. Nodes exchange it, so its serialized form must not change.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct ProfileSlot {
-    pub kind: SlotKind,
+/// One question and answer of the registration form.
+struct ProfileSlot {
+    kind: SlotKind,
     /// The question that the user chose or wrote before: an id or a text.
-    pub chosen: String,
+    chosen: String,
     /// Whether the helpdesk may see the answer.
-    #[serde(default)]
-    pub is_kept: bool,
+    is_kept: bool,
 }
 
 /// Where a slot's question comes from.
-#[derive(Debug, Serialize, Deserialize)]
-pub enum SlotKind {
+enum SlotKind {
     /// The policy prescribes it.
     Mandatory(SecurityQuestion),
     /// The user chooses one of these.
@@ -156,7 +150,7 @@ pub enum SlotKind {
 }
 
 /// The slots with the questions of the last input, or else those of the profile.
-pub(super) async fn load_slots(
+async fn load_slots(
     context: &RunContext<'_>,
     qa: &QaPolicy,
     form: Option<&FormData>,
@@ -198,12 +192,7 @@ fn empty_slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
     mandatory.chain(picked).chain(user_defined).map(slot).collect()
 }
 
-pub(super) fn build_form(
-    slots: Vec<ProfileSlot>,
-    min_answer: u32,
-    min_question: u32,
-    texts: &Texts,
-) -> StepForm {
+fn build_form(slots: Vec<ProfileSlot>, min_answer: u32, min_question: u32, texts: &Texts) -> StepForm {
     let group = |(index, slot): (usize, ProfileSlot)| {
         let number = texts.format(&MessageKey("label-question").with("number", index.saturating_add(1)));
         let fields = slot_fields(index, slot, min_answer, min_question, texts);

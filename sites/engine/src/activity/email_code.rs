@@ -39,7 +39,7 @@ use zeroize::Zeroizing;
 
 /// The button that requests a code.
 pub(super) const SEND_BUTTON: &str = "send";
-pub(super) const MAYBE_SENT_TO: MessageKey = MessageKey("mail-code-sent-to");
+const MAYBE_SENT_TO: MessageKey = MessageKey("mail-code-sent-to");
 
 const ADDRESS_OPTIONS: &[SettingOption] = &[
     option("directory", "The address in the directory"),
@@ -191,7 +191,7 @@ impl CodePurpose<'_> {
 }
 
 /// The masked address, or a description of it.
-pub(super) async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
+async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
     if !context.is_anonymous()
         && context.config().takes_private_address(context.policy()?)
         && let (Some(private), _) = find_private_address(context, to).await?
@@ -209,7 +209,7 @@ pub(super) fn lifetime_minutes(settings: EmailCodeAuthentication) -> u64 {
     settings.life.0.div_ceil(60_000)
 }
 
-pub(super) fn build_form(
+fn build_form(
     to: &Message,
     sent_to: Option<MessageKey>,
     digits: u8,

@@ -56,7 +56,7 @@ impl ActivityHandler for EnableAccount {
     }
 }
 
-pub(super) fn build_form(texts: &Texts) -> StepForm {
+fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("EnableAccount", texts.text("enable-title"), texts)
         .with_text(texts.text("enable-lead").into())
         .with_buttons([StepButton::new("", texts.text("enable-my-account"))])

@@ -18,7 +18,6 @@ use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules}
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
@@ -55,8 +54,7 @@ pub(super) async fn load_rules(context: &RunContext<'_>) -> Result<UserRules, Ap
 /// Fails for an account with *User cannot change password*, or one that must use a smart card.
 pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), AppError> {
     let owner = context.password_owner().await?;
-    let level = context.app.ports.consensus.local_state().level();
-    if !context.policy()?.safeguards.allows_password(owner.record.status, level) {
+    if !context.policy()?.safeguards.allows_password(owner.record.status) {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("smart-card-only")));
     }
     if owner.may_change {
@@ -81,19 +79,6 @@ pub(super) async fn show(
     rules: &UserRules,
     texts: &Texts,
 ) -> Result<StepForm, AppError> {
-    if let Some(page) = show_detailed(context, ask_current, rules).await? {
-        return Ok(page);
-    }
-    let basic = legacy_page_rules(&context.policy()?.password_rules, rules.domain_rules());
-    Ok(build_form(ask_current, &basic, &forbidden_names(context, &basic, rules), texts))
-}
-
-/// That page, if it has more to show than a list of [`PasswordRule`]s can express.
-pub(super) async fn show_detailed(
-    context: &RunContext<'_>,
-    ask_current: bool,
-    rules: &UserRules,
-) -> Result<Option<StepForm>, AppError> {
     // Only a user who has proved who they are learns where they have accounts.
     let accounts = if rules.domain_rules().is_some() { context.connected_accounts().await? } else { &[] };
     let systems: Vec<_> = accounts
@@ -106,8 +91,7 @@ pub(super) async fn show_detailed(
     let mut task_rules = rules.for_audience(audience(ask_current));
     let is_temporary =
         matches!(context.activity(), Some(Activity::ResetPassword(reset)) if reset.must_change);
-    // A node of feature level 6 can draw only the basic rules.
-    if !is_temporary && ports.has_level(FeatureLevel::SEVENTH) {
+    if !is_temporary {
         task_rules = task_rules.with_history_and_age(ports).await;
     }
     if !has_password_policies(context)
@@ -115,17 +99,17 @@ pub(super) async fn show_detailed(
         && !is_unreadable
         && !task_rules.has_further_rules()
     {
-        return Ok(None);
+        let basic = legacy_page_rules(&context.policy()?.password_rules, rules.domain_rules());
+        return Ok(build_form(ask_current, &basic, &forbidden_names(context, &basic, rules), texts));
     }
-    let texts = context.texts();
-    let mut lines = task_rules.lines(shows_names(context), &texts);
+    let mut lines = task_rules.lines(shows_names(context), texts);
     let has_more = rules.domain_rules().is_none() || is_unreadable;
     lines.extend(has_more.then(|| RuleText { text: texts.text("rule-more"), check: None }));
-    let mut form = form_with_rules(ask_current, lines, &texts);
+    let mut form = form_with_rules(ask_current, lines, texts);
     form.text.extend(
         (!systems.is_empty()).then(|| Paragraph { items: systems, ..texts.text("systems-ahead").into() }),
     );
-    Ok(Some(form))
+    Ok(form)
 }
 
 fn shows_names(context: &RunContext<'_>) -> bool {
@@ -133,11 +117,7 @@ fn shows_names(context: &RunContext<'_>) -> bool {
 }
 
 /// The user's names that the `basic` rules forbid, if the page may show them.
-pub(super) fn forbidden_names(
-    context: &RunContext<'_>,
-    basic: &[PasswordRule],
-    rules: &UserRules,
-) -> Vec<String> {
+fn forbidden_names(context: &RunContext<'_>, basic: &[PasswordRule], rules: &UserRules) -> Vec<String> {
     let requirements = basic.iter().flat_map(|rule| Rule::from(rule).requirements());
     let owner = Some(rules.owner()).filter(|_| shows_names(context));
     let names = requirements.filter_map(|requirement| match requirement.to_standalone(owner)? {
@@ -156,12 +136,7 @@ pub(super) fn preview(ask_current: bool, context: &PreviewContext<'_>) -> StepFo
 }
 
 /// The page for the rules of a management policy, and the names that the password must not contain.
-pub(super) fn build_form(
-    ask_current: bool,
-    rules: &[PasswordRule],
-    names: &[String],
-    texts: &Texts,
-) -> StepForm {
+fn build_form(ask_current: bool, rules: &[PasswordRule], names: &[String], texts: &Texts) -> StepForm {
     let policy = PasswordPolicy {
         rules: rules.iter().map(|rule| Rule::from(rule).into()).collect(),
         ..PasswordPolicy::empty()

@@ -119,7 +119,7 @@ impl ActivityHandler for RegisterPrivateAddress {
 }
 
 /// The page on which the user shows a factor first, if they must.
-pub(super) async fn confirmation_page(
+async fn confirmation_page(
     context: &RunContext<'_>,
     settings: &RegisterPrivateAddress,
 ) -> Result<Option<StepForm>, AppError> {
@@ -134,11 +134,11 @@ pub(super) async fn confirmation_page(
     Ok(Some(page))
 }
 
-pub(super) async fn masked_address(context: &RunContext<'_>) -> Result<Option<String>, AppError> {
+async fn masked_address(context: &RunContext<'_>) -> Result<Option<String>, AppError> {
     Ok(current_address(context).await?.map(|private| private.address.masked()))
 }
 
-pub(super) fn input_address(input: Option<&FormData>) -> String {
+fn input_address(input: Option<&FormData>) -> String {
     input.and_then(|form| form.text(ADDRESS_FIELD)).unwrap_or("").to_owned()
 }
 
@@ -150,7 +150,7 @@ pub(super) fn address_field(texts: &Texts) -> StepField {
 }
 
 /// The form that asks for the address.
-pub(super) fn build_form(current: Option<String>, input: String, optional: bool, texts: &Texts) -> StepForm {
+fn build_form(current: Option<String>, input: String, optional: bool, texts: &Texts) -> StepForm {
     let mut form = StepForm::new(FORM_KIND, texts.text("private-title"), texts)
         .with_text(Paragraph::muted([texts.text("private-lead")]))
         .with_fields([StepField { value: input, ..address_field(texts) }])
@@ -172,7 +172,7 @@ pub(super) fn build_form(current: Option<String>, input: String, optional: bool,
 }
 
 /// The form that asks for the code that was sent to the address.
-pub(super) fn build_code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
+fn build_code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
     let another = StepButton::new(email_code::SEND_BUTTON, texts.text("send-another-code"));
     let other = StepButton::new(OTHER_ADDRESS_BUTTON, texts.text("private-other"));
     email_code::build_code_form(

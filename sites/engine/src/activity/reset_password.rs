@@ -145,7 +145,7 @@ impl ActivityHandler for ResetPassword {
 }
 
 /// The rules that the page shows. Fails if the user may not choose a password now.
-pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
+async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
     check_allowed(context).await?;
     let rules = new_password::load_rules(context).await?;
     rules.ensure_breach_list(context.app).await?;

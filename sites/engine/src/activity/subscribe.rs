@@ -102,7 +102,7 @@ impl ActivityHandler for SubscribeToNotifications {
     }
 }
 
-pub(super) async fn load_choices(
+async fn load_choices(
     context: &RunContext<'_>,
     settings: &SubscribeToNotifications,
 ) -> Result<Vec<(NotificationEvent, bool)>, AppError> {
@@ -120,11 +120,11 @@ fn choices(
     offered.map(|event| (event, !is_off(event))).collect()
 }
 
-pub(super) fn mandatory_events(settings: &SubscribeToNotifications) -> Vec<NotificationEvent> {
+fn mandatory_events(settings: &SubscribeToNotifications) -> Vec<NotificationEvent> {
     NotificationEvent::ALL.into_iter().filter(|event| !settings.offered.contains(event)).collect()
 }
 
-pub(super) fn build_form(
+fn build_form(
     offered: &[(NotificationEvent, bool)],
     mandatory: &[NotificationEvent],
     texts: &Texts,

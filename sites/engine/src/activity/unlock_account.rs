@@ -14,7 +14,6 @@ use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::UnlockAccount;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::ticket::TicketKind;
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 #[async_methods]
 impl ActivityHandler for UnlockAccount {
@@ -61,13 +60,8 @@ impl ActivityHandler for UnlockAccount {
         let directory = context.open_directory(&user).await?;
         // Unlock in any case: a server that did not answer may have a lock.
         let was_locked = directory.logon_state(&user, ExpectedState::default()).await?.status.locked;
-        let can_report_unchanged = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
-        let to_result = if was_locked || !can_report_unchanged {
-            TicketedOutcome::into_step_result
-        } else {
-            unchanged_result
-        };
+        let to_result = if was_locked { TicketedOutcome::into_step_result } else { unchanged_result };
         let ticketed = prepare_change(context, TicketKind::Unlock, work).await?;
         hooks::execute_ticketed(context, ticketed, to_result).await
     }
@@ -80,7 +74,7 @@ fn unchanged_result(outcome: TicketedOutcome) -> StepResult {
     }
 }
 
-pub(super) fn build_form(texts: &Texts) -> StepForm {
+fn build_form(texts: &Texts) -> StepForm {
     StepForm::new("UnlockAccount", texts.text("unlock-title"), texts)
         .with_text(texts.text("unlock-lead").into())
         .with_buttons([StepButton::new("", texts.text("unlock-my-account"))])

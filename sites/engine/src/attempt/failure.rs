@@ -5,7 +5,6 @@ use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::ports::history::HistoryEntry;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::Sealed;
 
 /// Its words in a record, which are stored and must not change, and its text on a page.
@@ -64,9 +63,8 @@ pub(crate) struct FailureDetail {
 }
 
 impl FailureDetail {
-    /// None below feature level 10.
-    pub(crate) fn seal(&self, ports: &Ports) -> Option<Result<Sealed, VaultError>> {
-        ports.has_level(FeatureLevel::TENTH).then(|| seal_with_facts(ports, &self.note, Some(&self.facts)))
+    pub(crate) fn seal(&self, ports: &Ports) -> Result<Sealed, VaultError> {
+        seal_with_facts(ports, &self.note, Some(&self.facts))
     }
 }
 

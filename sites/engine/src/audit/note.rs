@@ -8,7 +8,6 @@ pub use names::AuditNote;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -32,8 +31,7 @@ pub fn with_ticket(note: &str, ticket: Option<&str>) -> String {
 /// Seals a note with facts for the record's text, which names no user. They stay out of the note because SIEM rules match it.
 pub(crate) fn seal_with_facts(ports: &Ports, note: &str, facts: Option<&str>) -> Result<Sealed, VaultError> {
     let mut plaintext = note.as_bytes().to_vec();
-    // Earlier releases would take the facts for a part of the note.
-    if let Some(facts) = facts.filter(|_| ports.has_level(FeatureLevel::TENTH)) {
+    if let Some(facts) = facts {
         plaintext.push(FACTS_SEPARATOR);
         plaintext.extend_from_slice(facts.as_bytes());
     }

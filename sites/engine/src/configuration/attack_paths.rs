@@ -21,7 +21,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::Workflow;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
@@ -253,7 +252,6 @@ impl PolicyAudit {
 /// The analysis of one configuration. Its methods take policies of that configuration.
 pub struct AttackPathAnalysis<'c> {
     config: &'c RealmConfig,
-    level: FeatureLevel,
     now: Timestamp,
     /// The only assets to try, if not all.
     assets: Option<Vec<AttackAsset>>,
@@ -270,8 +268,8 @@ struct AttackPathQuery {
 
 impl<'c> AttackPathAnalysis<'c> {
     #[must_use]
-    pub fn new(config: &'c RealmConfig, level: FeatureLevel, now: Timestamp) -> Self {
-        Self { config, level, now, assets: None, cache: BTreeMap::new() }
+    pub fn new(config: &'c RealmConfig, now: Timestamp) -> Self {
+        Self { config, now, assets: None, cache: BTreeMap::new() }
     }
 
     /// The ways into each kind of account that the policy may serve, and what is unknown.
@@ -348,17 +346,16 @@ impl<'c> AttackPathAnalysis<'c> {
     }
 
     fn direct_paths(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
-        let Self { config, level, now, .. } = *self;
+        let Self { config, now, .. } = *self;
         let assets = self.assets.clone().unwrap_or_else(|| AttackAsset::relevant_to(policy));
         let compute = || {
-            let workflows = attack::plan_workflows(config, policy, level, now);
+            let workflows = attack::plan_workflows(config, policy, now);
             let call_methods = config.any_one_method(policy, now).filter(|_| policy.verifies_by_number());
-            let password_approves_at = attack::approver::exposed_locations(config, policy, level, now);
+            let password_approves_at = attack::approver::exposed_locations(config, policy, now);
             let victims = Victim::cases(config, policy, query.traits, query.has_factor);
             let attacks = victims.into_iter().map(|victim| AttackScenario {
                 config,
                 policy,
-                level,
                 goal: query.goal,
                 victim,
                 workflows: &workflows,

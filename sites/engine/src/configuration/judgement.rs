@@ -42,7 +42,7 @@ impl Judgement {
         warnings.extend(comparison.warnings.into_sentences());
         let [before, after] = [current, next].map(|config| state.with_renamed_scopes(config));
         let mut paths = MergedWarnings::default();
-        review::add_new_paths(&mut paths, &before, &after, state.level(), now);
+        review::add_new_paths(&mut paths, &before, &after, now);
         warnings.extend(paths.into_sentences());
         Self { warnings, has_failed_listing: !people.failures.is_empty() }
     }

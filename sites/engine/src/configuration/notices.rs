@@ -12,7 +12,6 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::utc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
@@ -261,27 +260,15 @@ fn check_trust(connection: &DomainConnection) -> Option<Finding> {
 }
 
 fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
-    let cause = format!("The identity provider {} gives roles by a claim.", issuer.name);
-    let note = |message: String, remedy: &str| {
-        Finding::new(FindingCode::StaffUnprotected, message, remedy).about(format!("issuer {}", issuer.name))
-    };
-    if !ports.has_level(FeatureLevel::NINTH) {
-        return note(
-            format!(
-                "{cause} Below feature level 9 the realm does not remember these administrators and operators, so the helpdesk can take over their accounts."
-            ),
-            "Put them into the role's group in the directory too, or run passquorum upgrade finalise and have them sign in.",
-        );
-    }
     let count = ports.consensus.local_state().claimed_staff_count(ports.now());
-    note(
-        format!(
-            "{cause} Administrators and operators are not recognised until they have signed in with it, so the helpdesk can take over their accounts."
-        ),
-        &format!(
-            "Have new administrators and operators sign in at once, or put them into the role's group in the directory too. Remembered so far: {count}."
-        ),
-    )
+    let message = format!(
+        "The identity provider {} gives roles by a claim. Administrators and operators are not recognised until they have signed in with it, so the helpdesk can take over their accounts.",
+        issuer.name
+    );
+    let remedy = format!(
+        "Have new administrators and operators sign in at once, or put them into the role's group in the directory too. Remembered so far: {count}."
+    );
+    Finding::new(FindingCode::StaffUnprotected, message, remedy).about(format!("issuer {}", issuer.name))
 }
 
 fn describe_delegated(policy: &ManagementPolicy) -> Finding {

@@ -11,7 +11,6 @@ use crate::profiles::former_profiles;
 use crate::users::listing::{self, Freshness};
 use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigProblem, ObjectDifference, RealmConfig, diff_configs};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
 use passquorum_domain::types::ids::Revision;
 use serde::{Deserialize, Serialize};
@@ -125,12 +124,9 @@ async fn retention_note(ports: &Ports, current: &RealmConfig, next: &RealmConfig
         Ok(Ok(count)) => format!("{count} records are older than {after} days today"),
         Ok(Err(_)) | Err(_) => "The older records could not be counted".to_owned(),
     };
-    let deletion = if ports.has_level(FeatureLevel::TENTH) {
-        "in seven days, unless you undo this change. To delete at once, then run passquorum history expire --now"
-    } else {
-        "at once, because the upgrade is not finished"
-    };
-    Some(format!("{records}. Permanent deletion begins {deletion}."))
+    Some(format!(
+        "{records}. Permanent deletion begins in seven days, unless you undo this change. To delete at once, then run passquorum history expire --now."
+    ))
 }
 
 fn sign_in_warning(current: &RealmConfig, next: &RealmConfig) -> Option<String> {

@@ -12,8 +12,6 @@ use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use serde::{Deserialize, Serialize};
@@ -46,7 +44,6 @@ enum SafeguardEdit {
 struct PolicyDefaults {
     has_passkeys: bool,
     deadline: Date,
-    level: FeatureLevel,
 }
 
 #[derive(Clone, Copy)]
@@ -62,7 +59,6 @@ enum Prerequisite {
 /// What a plan depends on besides the configuration.
 #[derive(Clone, Copy)]
 pub struct PlanContext {
-    pub level: FeatureLevel,
     pub now: Timestamp,
     /// Whether an administrator with the full role is known to have a second factor, or is about to register one.
     pub keeps_administrator: bool,
@@ -91,11 +87,7 @@ pub struct SafeguardPlan {
 impl PolicyDefaults {
     /// For removals and comparisons, whose results do not depend on the defaults.
     fn placeholder() -> Self {
-        Self {
-            has_passkeys: false,
-            deadline: Date::from_timestamp(Timestamp(0)),
-            level: FeatureLevel::CURRENT,
-        }
+        Self { has_passkeys: false, deadline: Date::from_timestamp(Timestamp(0)) }
     }
 }
 
@@ -124,11 +116,10 @@ impl Safeguard {
     }
 
     /// Checks no prerequisite. Dates and limits that are set stay.
-    pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp, level: FeatureLevel) {
+    pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp) {
         let defaults = PolicyDefaults {
             has_passkeys: super::default_policy::has_passkeys(&config.general.factors),
             deadline: Date::from_timestamp(now.plus(Span::days(GRACE_DAYS.into()))),
-            level,
         };
         self.edit.apply(config, defaults);
     }
@@ -169,11 +160,9 @@ impl Safeguard {
             .collect();
         needs.extend(self.lacks_policy(config).then(|| "Add a policy.".to_owned()));
         let mut next = config.clone();
-        self.turn_on(&mut next, context.now, context.level);
+        self.turn_on(&mut next, context.now);
         let change = ConfigChange::Replace(Box::new(next.clone()));
-        if Action::change_config(config.revision, change.clone()).required_level() > context.level {
-            needs.push("Finish the upgrade: passquorum upgrade finalise.".to_owned());
-        }
+
         if needs.is_empty() {
             let mut problems = config.new_unusable_problems(&change);
             problems.extend(config.with_change(change).err().unwrap_or_default());
@@ -195,8 +184,7 @@ pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolic
     let mut extended = config.clone();
     *extended.general.factors = super::default_policy::factors_for_first_node(ports, config);
     extended.policies.push(policy.clone());
-    let level = ports.consensus.local_state().level();
-    let context = PlanContext { level, now: ports.now(), keeps_administrator: false };
+    let context = PlanContext { now: ports.now(), keeps_administrator: false };
     // What other policies lack must not hold this one back.
     let mut alone = extended.clone();
     let mut titles = Vec::new();
@@ -206,7 +194,7 @@ pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolic
         if safeguard.prerequisites.iter().any(|needed| needed.remedy(&alone, context).is_some()) {
             continue;
         }
-        safeguard.turn_on(&mut alone, context.now, level);
+        safeguard.turn_on(&mut alone, context.now);
         let mut guarded = alone.policies.pop()?;
         list::copy_values(safeguard.name, &source.safeguards, &mut guarded.safeguards);
         let change = ConfigChange::PutPolicy(Box::new(guarded.clone()));

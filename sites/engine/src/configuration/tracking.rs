@@ -16,7 +16,6 @@ use passquorum_domain::state::known_objects::{KnownObject, TrackingChange};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -281,7 +280,7 @@ fn track_in_background(ports: &Ports, connection: &DomainConnection, names: Trac
 
 /// Failures are only logged: the probes report a directory that is down.
 async fn track(ports: &Ports, connection: &DomainConnection, names: TrackedNames, members: MemberRefresh) {
-    if names.is_empty() || !ports.has_level(FeatureLevel::TENTH) || is_bind_refused(ports, connection) {
+    if names.is_empty() || is_bind_refused(ports, connection) {
         return;
     }
     if let Err(error) = Box::pin(try_track(ports, connection, &names, members)).await {

@@ -94,8 +94,7 @@ async fn allows_password(
     account: &UserRecord,
     served_as: Option<&UserRef>,
 ) -> Result<bool, DirectoryError> {
-    let level = ports.consensus.local_state().level();
-    if Safeguards::default().allows_password(account.status, level) {
+    if Safeguards::default().allows_password(account.status) {
         return Ok(true);
     }
     let Some(user) = served_as else { return Ok(false) };

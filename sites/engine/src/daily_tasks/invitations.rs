@@ -7,7 +7,6 @@ use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::state::daily_task::{Invitee, TaskRun};
 use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 
@@ -36,7 +35,7 @@ pub(super) async fn list_candidates(
         let period_days = reset
             .as_ref()
             .map_or(shortest_period, |reset| reset.rules.policy.safeguards.registration_days)
-            .filter(|_| state.level() >= FeatureLevel::ELEVENTH && !state.ever_had_factor(subject));
+            .filter(|_| !state.ever_had_factor(subject));
         let close = |stored| Invitation::next(stored, InvitationStatus::Closed, now);
         if account.status.is_closed() {
             let paused = before.map(|stored| period_days.map_or(stored, |days| stored.pause(days, now)));

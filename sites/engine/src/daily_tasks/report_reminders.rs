@@ -9,7 +9,6 @@ use passquorum_domain::state::daily_task::{DailyTask, ReminderSelection, TaskRec
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_reports::{Calendar, ReportQuery};
 use std::collections::BTreeSet;
@@ -52,12 +51,7 @@ pub async fn remind_users(
             "This report has no reminders. Choose the one of users who must register, or of expiring passwords.",
         );
     };
-    if state.level() < FeatureLevel::NINTH {
-        return refuse(
-            ErrorCode::UpgradeUnfinished,
-            "This needs feature level 9. Run passquorum upgrade finalise first.",
-        );
-    }
+
     let ReminderOptions { only_held, restart_period } = options;
     if (only_held || restart_period) && query.kind != ReportKind::MustRegister {
         return refuse(
@@ -65,12 +59,7 @@ pub async fn remind_users(
             "Use only_held and restart_period with the report must-register.",
         );
     }
-    if (only_held || restart_period) && state.level() < FeatureLevel::TENTH {
-        return refuse(
-            ErrorCode::UpgradeUnfinished,
-            "This needs feature level 10. Run passquorum upgrade finalise first.",
-        );
-    }
+
     if restart_period && config.policies.iter().all(|policy| policy.safeguards.registration_days.is_none()) {
         return refuse(
             ErrorCode::BadInput,

@@ -8,7 +8,6 @@ use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::history::CensusRegistration;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppError> {
     let config = ports.current_config().await?;
@@ -26,11 +25,7 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
             served_users().filter(|user| credentials::has_usable(&local, user.subject, kind)).count() as u64,
         )
     };
-    let with_credentials = CredentialKind::FACTORS
-        .into_iter()
-        .filter(|_| ports.has_level(FeatureLevel::EIGHTH))
-        .map(count_with)
-        .collect();
+    let with_credentials = CredentialKind::FACTORS.into_iter().map(count_with).collect();
     if let Err(error) = crate::profiles::census::store(ports, census).await {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
@@ -41,8 +36,8 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
                 policy: id,
                 users,
                 registered,
-                can_reset: ports.has_level(FeatureLevel::EIGHTH).then_some(can_reset),
-                inside_only: ports.has_level(FeatureLevel::TENTH).then_some(inside_only),
+                can_reset: Some(can_reset),
+                inside_only: Some(inside_only),
                 must_update,
                 locked,
             }
@@ -56,14 +51,8 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
         with_credentials,
         policies: policies.into_iter().map(to_statistics).collect(),
         left_out: config.connections.iter().filter(is_skipped).map(|connection| connection.id).collect(),
+        with_questions: Some(with_questions),
         ..UserStatistics::default()
     };
-    let state = ports.current_state().await?;
-    if state.level() < FeatureLevel::SEVENTH {
-        return Ok(statistics);
-    }
-    Ok(UserStatistics {
-        with_questions: Some(with_questions),
-        ..statistics.with_trend_from(state.statistics())
-    })
+    Ok(statistics.with_trend_from(ports.current_state().await?.statistics()))
 }

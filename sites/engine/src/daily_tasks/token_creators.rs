@@ -6,14 +6,13 @@ use crate::ports::Ports;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskStep};
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 pub(super) async fn mark_tokens(ports: &Ports) -> Result<(), AppError> {
     let state = ports.consensus.local_state();
     let Some(config) = state.config() else { return Ok(()) };
     let creators: Vec<_> =
         state.api_tokens().filter_map(|token| Some((token.id, state.token_creator(token.id)?))).collect();
-    if creators.is_empty() || state.level() < FeatureLevel::TENTH {
+    if creators.is_empty() {
         return Ok(());
     }
     let accounts = AccountListing::read(ports, config).await?;

@@ -239,7 +239,7 @@ async fn store_link(
     let subject = new_link.subject;
     let secret = new_link.secret;
     let action = GrantStep::Link { link: Box::new(new_link), is_limited: policy.safeguards.limit_links }
-        .into_action(basis, ports.consensus.local_state().level());
+        .into_action(basis);
     ports
         .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))
         .await

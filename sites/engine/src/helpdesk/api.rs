@@ -36,7 +36,6 @@ use operator_sign_in::second_factor_error;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, WorkflowId};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -191,11 +190,7 @@ impl TaskFields {
 
 pub async fn sign_out(app: &App, visitor: &Visitor, request: SignOutRequest) -> Result<(), ApiRefusal> {
     let context = open_session(app, visitor, &request.session, None).await?;
-    let result = if app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
-        Err(AppError::new(ErrorCode::UpgradeUnfinished))
-    } else {
-        context.staff.end(&app.ports, &request.session, "signed out").await
-    };
+    let result = context.staff.end(&app.ports, &request.session, "signed out").await;
     result.map_err(|error| to_refusal(&context, &error))
 }
 

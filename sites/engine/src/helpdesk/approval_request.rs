@@ -107,7 +107,7 @@ pub(super) async fn request(
         details: details.seal(ports, id)?,
     };
     let step = GrantStep::Approval(ApprovalChange::Request(Box::new(request), email));
-    approvals::commit(ports, context.staff.actor(), context.grant_action(&user, step), &note).await?;
+    approvals::commit(ports, context.staff.actor(), step.into_action(user.basis.clone()), &note).await?;
     search.notify(staff).await;
     Ok((context.refresh_user(form, user).await, TaskReport::default()))
 }

@@ -117,7 +117,6 @@ async fn load_status(
     *scope_name = state.known_objects(record.user.connection).present_name(scope_name).clone();
     let guid = record.user.guid;
     let stored = profile_store::read(ports, &**directory, &record.user).await?;
-    // Below feature level 9 the realm does not remember an operator by an issuer's claim.
     let is_own_account = subject == context.staff.subject;
     let is_privileged = is_own_account || standing.may_be_privileged();
     let counter = state.user_counter(subject, now);
@@ -155,7 +154,7 @@ async fn load_status(
     let may_enforce_change = logon.enforces_change != Some(false);
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,
-        may_get_password: policy.safeguards.allows_password(record.status, state.level()),
+        may_get_password: policy.safeguards.allows_password(record.status),
         may_enforce_change,
         obstacles: logon.obstacles,
         account_locked_at: logon.locked_at,

@@ -72,8 +72,8 @@ pub(super) async fn begin(context: &OperatorContext, form: &FormData, user: Pers
         secret: calls::hash_number(ports, user.subject, &terms.number)?,
         terms: calls::seal(ports, user.subject, &terms)?,
     };
-    commit(context, &user, context.grant_action(&user, GrantStep::Call(CallStep::Open(Box::new(request)))))
-        .await?;
+    let step = GrantStep::Call(CallStep::Open(Box::new(request)));
+    commit(context, &user, step.into_action(user.basis.clone())).await?;
     Ok((context.resolve_user(form).await?, TaskReport::default()))
 }
 

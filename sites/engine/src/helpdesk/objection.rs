@@ -1,7 +1,6 @@
 //! What staff see of a user's "This was not me".
 
 use crate::locale::{Message, MessageKey};
-use crate::methods::suspension;
 use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::profile_store::StoredProfile;
 use passquorum_domain::authentication::grant::MethodId;
@@ -17,11 +16,10 @@ pub struct ObjectionStatus {
     pub locked_until: Option<Timestamp>,
     /// The suspended credentials.
     pub credentials: Vec<CredentialId>,
-    /// Whether a passcode from before the objection still works. Only programs of feature level 9 spare one, or an approval.
+    /// Whether a passcode from before the objection still works. Only an objection that was stored at feature level 9 has spared one, or an approval.
     pub has_spared_passcode: bool,
     pub has_spared_approval: bool,
-    #[serde(skip)]
-    is_lock_lifted: bool,
+
     #[serde(skip)]
     pub profile: DisputedProfile,
     /// The names of suspended methods that the realm cannot remove.
@@ -52,16 +50,14 @@ impl ObjectionStatus {
         let suspended = state.suspended_methods(subject);
         let disputed =
             state.credentials(subject).filter(|credential| suspended.contains(&(*credential).into()));
-        let is_open = state.has_open_objection(subject, now);
         Some(Self {
             outside_methods: suspended.iter().filter_map(outside_method_name).collect(),
-            is_clearable: suspension::is_clearable(state, subject, now),
+            is_clearable: state.has_open_objection(subject, now),
             at: objection.at,
             notified_at: objection.notified_at,
             locked_until: objection.lock_end(now),
             has_spared_passcode: has_valid_passcode && state.has_spared_passcode(subject, now),
             has_spared_approval: state.has_spared_approval(subject, now),
-            is_lock_lifted: objection.is_lock_lifted || !is_open,
             credentials: disputed.map(|credential| credential.id).collect(),
             profile: DisputedProfile {
                 has_answers: stored.has_answers() && suspended.contains(&MethodId::Answers),
@@ -73,8 +69,7 @@ impl ObjectionStatus {
     /// A lock that has only expired does not count: nobody may have looked at the account.
     #[must_use]
     pub fn is_resolved(&self) -> bool {
-        self.is_lock_lifted
-            && !self.is_clearable
+        !self.is_clearable
             && !self.has_spared_passcode
             && !self.has_spared_approval
             && self.credentials.is_empty()

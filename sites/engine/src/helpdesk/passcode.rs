@@ -19,7 +19,6 @@ use passquorum_domain::email::{EmailAddress, EmailTemplate};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 /// How long a passcode is valid, unless the operator chooses another time.
@@ -121,24 +120,17 @@ pub(crate) async fn assign(
     let actor = context.staff.actor();
     let subject = user.subject;
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
-    let action = if ports.has_level(FeatureLevel::NINTH) {
-        let email = recipient.clone().map(|to| delivery::compose(ports, user, to, &passcode.text, lifetime));
-        context.grant_action(
-            user,
-            GrantStep::Passcode(Box::new(HelpdeskPasscode {
-                subject,
-                secret: passcode.secret,
-                delay: user.policy.safeguards.passcode_delay,
-                lifetime,
-                password: PasswordDate { set: user.record.password_set },
-                is_approved: user.is_approved(),
-                email: email.transpose()?,
-            })),
-        )
-    } else {
-        passcode.to_action(ports, &user.record, lifetime)
-    };
-    submission.commit_once(action).await?;
+    let email = recipient.clone().map(|to| delivery::compose(ports, user, to, &passcode.text, lifetime));
+    let step = GrantStep::Passcode(Box::new(HelpdeskPasscode {
+        subject,
+        secret: passcode.secret,
+        delay: user.policy.safeguards.passcode_delay,
+        lifetime,
+        password: PasswordDate { set: user.record.password_set },
+        is_approved: user.is_approved(),
+        email: email.transpose()?,
+    }));
+    submission.commit_once(step.into_action(user.basis.clone())).await?;
     let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
     let state = ports.current_state().await.map_err(unknown_outcome)?;
     let stored = state.passcode(subject, ports.now()).filter(|stored| stored.secret == passcode.secret);

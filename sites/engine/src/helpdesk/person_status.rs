@@ -19,7 +19,6 @@ use passquorum_domain::authentication::grant::Basis;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::state::command::{Action, GrantStep};
 
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey, Texts};
@@ -447,10 +446,6 @@ fn forbidden(reason: MessageKey) -> Result<(), AppError> {
 }
 
 impl OperatorContext {
-    pub(super) fn grant_action(&self, user: &PersonStatus, step: GrantStep) -> Action {
-        step.into_action(user.basis.clone(), self.app.ports.consensus.local_state().level())
-    }
-
     /// The note for the audit: the user, the operator, and any program and ticket.
     pub fn audit_note(&self, user: &PersonStatus) -> String {
         let note = AuditNote::task(&user.name, &self.staff.display_name, self.visitor.origin().via);

@@ -30,7 +30,6 @@ use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use subtle::ConstantTimeEq as _;
@@ -187,9 +186,7 @@ async fn count_attempt(
     day: u64,
 ) -> Result<CountedAttempt, AppError> {
     let ports = &context.app.ports;
-    let idempotency_key =
-        form.text("once").filter(|_| ports.consensus.local_state().level() >= FeatureLevel::SEVENTH);
-    let attempt_hash = idempotency_key.map(|idempotency_key| {
+    let attempt_hash = form.text("once").map(|idempotency_key| {
         let answers = form.iter().filter(|(name, _)| name.starts_with("answer-")).map(|(_, answer)| answer);
         let input = Zeroizing::new(answers.collect::<Vec<_>>().join("\n"));
         let caller = user.subject;

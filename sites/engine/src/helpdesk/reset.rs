@@ -29,7 +29,6 @@ use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError, ResetOptio
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::TicketId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
@@ -294,13 +293,10 @@ async fn check_guess_limit(
     Err(AppError::new(ErrorCode::PasswordPolicy).with_message(MessageKey("reset-too-many-guesses")))
 }
 
-/// Below feature level 8 the audit has only the failed reset.
 async fn record_reuse(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {
-    let ports = &context.app.ports;
-    if !ports.has_level(FeatureLevel::EIGHTH) {
-        return Ok(());
-    }
-    ports
+    context
+        .app
+        .ports
         .record_audit(
             context.staff.actor(),
             AuditEvent::EarlierPasswordTyped,

@@ -151,12 +151,13 @@ pub fn error_message(code: ErrorCode) -> Message {
 /// administrators are the people whom they would call.
 pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
     match (code, site) {
-        (ErrorCode::ClockSkew | ErrorCode::RolledBack, Site::SelfService) => {
+        (ErrorCode::ClockSkew | ErrorCode::RolledBack | ErrorCode::UpgradeUnfinished, Site::SelfService) => {
             MessageKey("remedy-no-quorum").into()
         }
         (_, Site::SelfService) => {
             visitor_remedy(code).unwrap_or_else(|| MessageKey("remedy-directory-refused").into())
         }
+        (ErrorCode::UpgradeUnfinished, Site::Helpdesk) => MessageKey("remedy-staff").into(),
         (ErrorCode::Forbidden, _) => MessageKey("remedy-forbidden").into(),
         (ErrorCode::Locked, _) => MessageKey("remedy-staff-locked").into(),
         (ErrorCode::UnknownOutcome, _) => MessageKey("remedy-staff-unknown").into(),

@@ -14,7 +14,6 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp::{self, TotpMatch};
 
 const CODE_FIELD: &str = "code";
@@ -42,8 +41,8 @@ impl FactorMethod for AppMethod {
 impl MethodDialogue for AppMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let mut form = self.preview(&claim.texts);
-        // One wrong code is more likely a typing error. Programs of feature level 9 take no pair of codes.
-        if claim.position.tries > 1 && claim.app.ports.has_level(FeatureLevel::TENTH) {
+        // One wrong code is more likely a typing error.
+        if claim.position.tries > 1 {
             form.notes.push(Paragraph::muted([claim.texts.text("app-two-codes")]));
         }
         Ok(form)

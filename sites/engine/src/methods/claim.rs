@@ -19,7 +19,6 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -105,9 +104,7 @@ impl<'a> IdentityClaim<'a> {
     /// Remembers a passed outside factor, since the realm does not see when the user loses it.
     pub(super) async fn mark_had_factor(&self) {
         let ports = &self.app.ports;
-        if !ports.has_level(FeatureLevel::NINTH)
-            || ports.consensus.local_state().ever_had_factor(self.subject)
-        {
+        if ports.consensus.local_state().ever_had_factor(self.subject) {
             return;
         }
         // The proof is used up, so the user could not try again. Their next proof sets the mark.

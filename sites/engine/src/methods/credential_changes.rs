@@ -3,7 +3,7 @@
 use super::credential_emails::CredentialOwner;
 use super::credentials::CredentialSummary;
 use super::guard::ChangePermit;
-use super::{IdentityClaim, MethodOutcome, credential_emails, passcodes};
+use super::{IdentityClaim, MethodOutcome, credential_emails};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
@@ -16,7 +16,6 @@ use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::RequestId;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use serde::Serialize;
@@ -97,10 +96,7 @@ pub async fn remove(
     let request = RequestId::internal(ports.now(), random_uuid(&*ports.entropy));
     let update = CredentialUpdate { subject, change: CredentialChange::Remove(id), mails: emails };
     match commit(ports, permit, request, update, note).await {
-        Ok(()) => {
-            passcodes::withdraw_unrevoked(ports, permit.actor(), subject).await;
-            Ok(true)
-        }
+        Ok(()) => Ok(true),
         Err(error) if error.code == ErrorCode::NotFound => Ok(false),
         Err(error) => Err(error),
     }
@@ -120,16 +116,11 @@ async fn commit(
     note: &str,
 ) -> Result<(), AppError> {
     let CredentialUpdate { subject, change, mails: emails } = update;
-    let (action, unqueued) = match change {
-        change if ports.has_level(FeatureLevel::EIGHTH) => {
-            (Action::ChangeCredential { subject, by: permit.run(), change, emails }, Vec::new())
-        }
-        CredentialChange::Add(credential) => (Action::AddCredential { subject, credential }, emails),
-        CredentialChange::Remove(id) => (Action::RemoveCredential { subject, id }, emails),
-    };
-    ports.commit_with_id(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await?;
-    credential_emails::queue(ports, permit.actor(), subject, unqueued).await;
-    Ok(())
+    let action = Action::ChangeCredential { subject, by: permit.run(), change, emails };
+    ports
+        .commit_with_id(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?))
+        .await
+        .map(drop)
 }
 
 /// Removes a credential and reports it. Returns false if it is gone already.

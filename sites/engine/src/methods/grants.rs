@@ -15,7 +15,6 @@ use passquorum_domain::directory::{ObjectGuid, UserRecord, UserRef};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -38,10 +37,7 @@ pub(crate) async fn holds(
         return Ok(false);
     }
     if basis.was_enabled && account.status.is_closed() {
-        // Below feature level 10 a revocation keeps only runs and sessions void.
-        if matches!(kind, GrantKind::Run | GrantKind::Session) || state.level() >= FeatureLevel::TENTH {
-            end_grants(ports, &basis.user).await;
-        }
+        end_grants(ports, &basis.user).await;
         return Ok(false);
     }
     let Some(config) = state.config() else { return Ok(false) };
@@ -151,8 +147,7 @@ pub(crate) fn new_sponsor(
     password_set: Option<Timestamp>,
     role: SponsorRole,
 ) -> Sponsor {
-    // Programs of feature level 10 would store the basis without the date.
-    let password = (state.level() >= FeatureLevel::ELEVENTH).then_some(PasswordDate { set: password_set });
+    let password = Some(PasswordDate { set: password_set });
     Sponsor { party: Party { methods, password, ..state.party(person) }, role: Some(role) }
 }
 

@@ -161,7 +161,7 @@ fn strongest_proof(
     {
         return Ok(ShownProof::PasskeyOrPasscode);
     }
-    // A program of feature level 9 keeps only the strength in the cookie.
+    // A cookie of feature level 9 has only the strength.
     let is_unrecorded = strength >= MethodStrength::Strong && !proofs.methods.iter().any(MethodId::is_factor);
     if proofs.has_registered || added.is_some() || is_unrecorded {
         return Ok(ShownProof::Factor);

@@ -58,7 +58,7 @@ pub(crate) enum IssuerRefusal {
     NotFresh,
     /// The issuer's answer fails a check, or the issuer refuses this realm.
     Unusable,
-    /// The sign-in was weaker than the settings require. Known from feature level 8 on.
+    /// The sign-in was weaker than the settings require.
     Weak,
 }
 

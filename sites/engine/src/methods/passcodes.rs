@@ -4,13 +4,11 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
-use passquorum_domain::directory::UserRecord;
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -47,7 +45,6 @@ pub fn hash_passcode(
 pub struct NewPasscode {
     pub text: PasscodeText,
     pub secret: KeyedHash,
-    subject: KeyedHash,
 }
 
 impl NewPasscode {
@@ -60,22 +57,7 @@ impl NewPasscode {
         let mut random = Zeroizing::new([0; PasscodeText::MAX_LENGTH]);
         ports.entropy.fill(&mut *random);
         let text = PasscodeText::from_random(&random, length);
-        Ok(Self { secret: hash_passcode(ports, source, subject, &text)?, text, subject })
-    }
-
-    /// The action that assigns it to the user with this account.
-    pub fn to_action(&self, ports: &Ports, record: &UserRecord, lifetime: Span) -> Action {
-        let Self { subject, secret, .. } = *self;
-        if ports.has_level(FeatureLevel::EIGHTH) {
-            Action::IssuePasscode {
-                subject,
-                secret,
-                life: lifetime,
-                password: PasswordDate { set: record.password_set },
-            }
-        } else {
-            Action::AssignPasscode { subject, secret, life: lifetime }
-        }
+        Ok(Self { secret: hash_passcode(ports, source, subject, &text)?, text })
     }
 }
 
@@ -97,25 +79,12 @@ pub async fn withdraw(
     note: &str,
 ) -> Result<bool, AppError> {
     let state = ports.current_state().await?;
-    let Some(&Passcode { secret, .. }) = state.passcode(subject, ports.now()) else { return Ok(false) };
-    // Below feature level 8 only its use removes a passcode.
-    let (action, note) = if state.level() >= FeatureLevel::EIGHTH {
-        (Action::WithdrawPasscode(subject), note.to_owned())
-    } else {
-        (Action::SpendPasscode { subject, secret }, format!("{note}: withdrawn"))
-    };
-    match ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&note)?)).await {
+    if state.passcode(subject, ports.now()).is_none() {
+        return Ok(false);
+    }
+    let action = Action::WithdrawPasscode(subject);
+    match ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(note)?)).await {
         Err(error) if error.code == ErrorCode::TokenInvalid => Ok(false),
         result => result.map(|_| true),
-    }
-}
-
-/// Does below feature level 8 what a revocation does from then on. A failure is only logged.
-pub(crate) async fn withdraw_unrevoked(ports: &Ports, actor: &Actor, subject: KeyedHash) {
-    if !ports.has_level(FeatureLevel::EIGHTH)
-        && ports.consensus.local_state().passcode(subject, ports.now()).is_some()
-        && let Err(error) = withdraw(ports, actor, subject, "the account has changed").await
-    {
-        tracing::warn!(failure = %error, "could not withdraw the passcode of a user whose account has changed");
     }
 }

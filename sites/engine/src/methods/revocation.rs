@@ -1,11 +1,9 @@
 //! Ends what a user has proved so far, after a change in the directory. Changes of the state do so by themselves.
 
-use super::passcodes;
 use crate::ports::Ports;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 
 /// `by` is the run that made the change, which continues. A failure is only logged: runs, sessions and passcodes also compare the
@@ -16,9 +14,6 @@ pub(crate) async fn revoke_proofs(
     subject: KeyedHash,
     except_run: Option<SessionId>,
 ) {
-    if !ports.has_level(FeatureLevel::EIGHTH) {
-        return passcodes::withdraw_unrevoked(ports, actor, subject).await;
-    }
     if let Err(error) = ports.commit(actor.clone(), Action::RevokeProofs { subject, by: except_run }).await {
         tracing::warn!(failure = %error, "could not end the open tasks and sessions of a user");
     }

@@ -16,7 +16,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ObjectGuid, UserRecord, UserRef};
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailParameters, EmailTemplate};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -38,7 +37,7 @@ type MethodTag = [u8; 4];
 pub struct DisputedNotice {
     pub(crate) user: UserRef,
     pub(crate) at: Timestamp,
-    /// None below feature level 10.
+    /// None in a link that was sent below feature level 10.
     method_tags: Option<Vec<MethodTag>>,
 }
 
@@ -88,9 +87,7 @@ fn build_url(
     let policy = candidates.iter().find(|policy| policy.safeguards.objection_link)?;
     let url = link_url(ports, policy, OBJECTION_PATH);
     let mut notice = DisputedNotice { user: user.clone(), at: ports.now(), method_tags: None };
-    if state.level() >= FeatureLevel::TENTH {
-        notice.method_tags = methods.iter().map(|method| notice.method_tag(ports, method)).collect();
-    }
+    notice.method_tags = methods.iter().map(|method| notice.method_tag(ports, method)).collect();
     let code = sign(ports, &notice)?;
     Some(Zeroizing::new(format!("{url}#{}", *code)))
 }

@@ -9,7 +9,7 @@ mod worker;
 
 pub(crate) use dry_run::find_by_name;
 pub use dry_run::{BulkDryRun, BulkSelection, SelectedUser, dry_run};
-pub(crate) use emails::{EmailBacklog, notify_later};
+pub(crate) use emails::notify_later;
 pub use remaining_resets::RemainingResets;
 pub(crate) use worker::advance;
 

@@ -10,7 +10,6 @@ use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
 use std::collections::HashMap;
@@ -69,9 +68,7 @@ pub async fn refresh(ports: &Ports, max_age: Span) -> Result<(), AppError> {
 }
 
 pub(crate) async fn store(ports: &Ports, users: Vec<CensusUser>) -> Result<(), AppError> {
-    if ports.has_level(FeatureLevel::TENTH)
-        && let Err(error) = record_renames(ports, &users).await
-    {
+    if let Err(error) = record_renames(ports, &users).await {
         tracing::warn!(%error, "cannot record the former names of renamed users");
     }
     Ok(ports.history.store_users(users).await?)

@@ -30,7 +30,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -252,7 +251,7 @@ impl TaskContext {
         Ok(())
     }
 
-    /// A removal gets the same record as in a bulk task. Below feature level 10, that record ends verifications and approvals.
+    /// A removal gets the same record as in a bulk task.
     async fn execute_write(
         &self,
         task: ProfileTask,
@@ -261,8 +260,7 @@ impl TaskContext {
     ) -> Result<ProfileOutcome, ProfileTaskError> {
         let subject = users::subject(&self.ports, &write.user)?;
         let outcome = write.execute(permit).await?;
-        let is_removed = task == ProfileTask::Unregister && matches!(outcome, ProfileOutcome::Changed);
-        if is_removed && self.ports.has_level(FeatureLevel::SEVENTH) {
+        if task == ProfileTask::Unregister && matches!(outcome, ProfileOutcome::Changed) {
             self.commit(AuditEvent::Unregistered(TicketResult::Done), Some(subject)).await?;
         }
         Ok(outcome)

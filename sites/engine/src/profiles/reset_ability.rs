@@ -154,7 +154,7 @@ impl ResetRules<'_> {
         } else {
             self.judge_registration(state, facts)
         };
-        let obstacle = self.find_obstacle(state, facts);
+        let obstacle = self.find_obstacle(facts);
         ResetAbility {
             obstacle,
             needs_private_address: obstacle == Some(ResetObstacle::NoNotification)
@@ -259,13 +259,13 @@ impl ResetRules<'_> {
     }
 
     /// The first thing that the account itself, and not its methods, puts in the way.
-    fn find_obstacle(&self, state: &RealmState, facts: &ResetFacts<'_>) -> Option<ResetObstacle> {
+    fn find_obstacle(&self, facts: &ResetFacts<'_>) -> Option<ResetObstacle> {
         let workflow = self.policy.workflow(WorkflowKind::ForgotPassword)?;
         let status = facts.status;
         let obstacles = [
             (status.has_ended(), ResetObstacle::Expired),
             (is_closed_for(status, &workflow.activities), ResetObstacle::Disabled),
-            (!self.policy.safeguards.allows_password(status, state.level()), ResetObstacle::SmartCard),
+            (!self.policy.safeguards.allows_password(status), ResetObstacle::SmartCard),
             (!facts.may_change_password, ResetObstacle::PasswordManaged),
             (self.lacks_notice(facts.has_address()), ResetObstacle::NoNotification),
             (!facts.is_delegated, ResetObstacle::NotDelegated),

@@ -8,8 +8,6 @@ pub enum ResetObstacle {
     NoPolicy,
     NotOffered,
     Disabled,
-    /// Clients of release 0.4.0 know no value for it.
-    #[serde(rename = "disabled")]
     Expired,
     PasswordManaged,
     NotDelegated,

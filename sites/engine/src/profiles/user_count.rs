@@ -14,7 +14,6 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -120,7 +119,6 @@ pub async fn take_census(
 ) -> Result<(UserCount, Vec<CensusUser>), AppError> {
     let seen = ports.now();
     let survey = UserSurvey::read(ports, config, |_| true, Freshness::Fresh).await;
-    let level = ports.consensus.local_state().level();
     let mut users = Vec::new();
     let on_user = |user: &SurveyedUser<'_>| {
         users.push(CensusUser {
@@ -129,7 +127,7 @@ pub async fn take_census(
             name: user.logon_name(),
             unit: user.account.dn.parent(),
             policy: user.policy().map(|policy| policy.id),
-            registration: census_registration(user, level),
+            registration: census_registration(user),
             password_expires: age::listed_user_expiry(
                 ports,
                 config,
@@ -163,7 +161,7 @@ pub async fn count_users(
     };
     let mut people = Vec::new();
     let on_user = |user: &SurveyedUser<'_>| {
-        let must = match census_registration(user, FeatureLevel::CURRENT) {
+        let must = match census_registration(user) {
             CensusRegistration::Missing => RequiredAction::Register,
             CensusRegistration::Outdated | CensusRegistration::InsideOnly => RequiredAction::Update,
             _ => return,
@@ -179,10 +177,9 @@ pub async fn count_users(
     report(counts).await
 }
 
-/// The most exact value that the programs of this feature level can read.
-fn census_registration(user: &SurveyedUser<'_>, level: FeatureLevel) -> CensusRegistration {
+fn census_registration(user: &SurveyedUser<'_>) -> CensusRegistration {
     use CensusRegistration as Registration;
-    if user.account.status.is_closed() && level >= FeatureLevel::NINTH {
+    if user.account.status.is_closed() {
         return Registration::Disabled;
     }
     let Some(SurveyedReset { ability, .. }) = &user.reset else {
@@ -195,13 +192,11 @@ fn census_registration(user: &SurveyedUser<'_>, level: FeatureLevel) -> CensusRe
         _ if is_stuck && ability.needs_work_mailbox => Some(Registration::WorkMailbox),
         _ => is_stuck.then_some(Registration::NoSuitableMethod),
     };
-    cause.filter(|_| level >= FeatureLevel::ELEVENTH).unwrap_or(match ability {
+    cause.unwrap_or(match ability {
         ResetAbility { is_registered: false, .. } | ResetAbility { needs_private_address: true, .. } => {
             Registration::Missing
         }
-        _ if level >= FeatureLevel::TENTH
-            && ability.missing().is_some_and(|missing| !missing.suitable.is_empty()) =>
-        {
+        _ if ability.missing().is_some_and(|missing| !missing.suitable.is_empty()) => {
             Registration::InsideOnly
         }
         ResetAbility { must_update: true, .. } => Registration::Outdated,

@@ -29,7 +29,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::GrantStep;
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -192,7 +191,7 @@ pub async fn remove(
         .await?;
     }
     // Each credential has had its own email. This takes the rest.
-    if selection == CredentialSelection::All && ports.has_level(FeatureLevel::TENTH) {
+    if selection == CredentialSelection::All {
         removal::remove_stored(ports, actor, PersonRemoval::new(subject, Removal::Methods), &name).await?;
     }
     let disputed = DisputedProfile::from_state(&ports.consensus.local_state(), subject);
@@ -310,8 +309,7 @@ async fn issue_passcode(
     let assessment = standing::assess(&config, &matches).await?;
     let serving = assessment.serving_policy()?.map(|serving| (serving.policy, serving.matched));
     let record = &serving.map_or(&matches.first, |(_, matched)| matched).record;
-    let can_enrol =
-        ports.has_level(FeatureLevel::EIGHTH) && !assessment.standing.second_factors(&config).is_empty();
+    let can_enrol = !assessment.standing.second_factors(&config).is_empty();
     let is_excluded =
         assessment.decisions.iter().any(|decision| matches!(decision.scope, ScopeDecision::Protected(_)));
     let refusal = match serving {
@@ -345,25 +343,22 @@ async fn issue_passcode(
     let lifetime = if is_limited { lifetime.min(StaffSignIn::PASSCODE_LIFETIME) } else { lifetime };
     let until = ports.now().plus(lifetime);
     let state = ports.consensus.local_state();
-    let action = if state.level() >= FeatureLevel::NINTH {
-        let basis = Basis {
-            sponsors: sponsor.into_iter().collect(),
-            was_enabled: !record.status.is_closed(),
-            ..state.new_basis(subject)
-        };
-        let passcode = HelpdeskPasscode {
-            subject,
-            secret: passcode.secret,
-            delay: None,
-            lifetime,
-            password: PasswordDate { set: record.password_set },
-            is_approved: state.objection(subject, ports.now()).is_some(),
-            email: None,
-        };
-        GrantStep::Passcode(Box::new(passcode)).into_action(basis, state.level())
-    } else {
-        passcode.to_action(ports, record, lifetime)
+
+    let basis = Basis {
+        sponsors: sponsor.into_iter().collect(),
+        was_enabled: !record.status.is_closed(),
+        ..state.new_basis(subject)
     };
+    let grant = HelpdeskPasscode {
+        subject,
+        secret: passcode.secret,
+        delay: None,
+        lifetime,
+        password: PasswordDate { set: record.password_set },
+        is_approved: state.objection(subject, ports.now()).is_some(),
+        email: None,
+    };
+    let action = GrantStep::Passcode(Box::new(grant)).into_action(basis);
     ports
         .commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&with_ticket(&name, ticket))?))
         .await?;

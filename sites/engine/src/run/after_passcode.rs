@@ -10,26 +10,20 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{
     Activity, EditProfile, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow, WorkflowKind,
 };
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 
-/// The steps of a workflow, in a realm at this feature level.
+/// The steps of a workflow, with those that follow a passcode.
 pub(crate) fn plan_after_passcode(
     config: &RealmConfig,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     location: Location,
-    level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<Activity> {
     let mut steps = plan_steps(&config.expand_activities(policy, workflow, location, now));
-    // Nodes of feature level 6 do not know the added step.
-    if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
+    if workflow.kind == WorkflowKind::UsePasscode {
         steps.extend(new_password_step(policy, &workflow.activities));
-    }
-    // It comes last, so that a run keeps its position when the level rises.
-    if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::NINTH {
         steps.extend(missing_factor_step(policy, workflow));
     }
     steps

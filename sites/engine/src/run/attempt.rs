@@ -1,10 +1,9 @@
 //! Counts the attempts of a run's user.
 
 use super::RunContext;
-use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, limits};
+use crate::attempt::{Claimant, CountedAttempt, UncountedAttempt, limits};
 use crate::error::AppError;
 use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod};
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// Counts an attempt with the typed values, against the address and the user. A repetition of the same form, at any node, is the same
 /// attempt and reveals nothing new.
@@ -16,12 +15,7 @@ pub async fn count_attempt<'t>(
     let app = context.app;
     let claimant = context.claimant();
     let ports = &app.ports;
-    // At feature level 6 all forms of a step have the same id.
-    let ids = if ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
-        AttemptIds::random(ports)
-    } else {
-        context.progress.attempt_ids(ports, inputs)?
-    };
+    let ids = context.progress.attempt_ids(ports, inputs)?;
     let source = limits::count_source(ports, context.origin).await?.with_dialogue_step(claimant.dialogue);
     context.policy()?;
     let attempt = UncountedAttempt {

@@ -14,7 +14,6 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 const SHORT_IDLE_TIMEOUT: Span = Span::minutes(5);
@@ -81,11 +80,7 @@ pub(crate) async fn finish(ports: &Ports, progress: &RunProgress, form: &FormDat
         let run = progress.finish_id(ports)?;
         let subject = progress.subject.hash();
         let until = progress.expires.plus(MAX_CLOCK_SKEW);
-        let action = if ports.has_level(FeatureLevel::EIGHTH) {
-            Action::FinishRun { run, until }
-        } else {
-            Action::EndSession { session: run, site: Site::SelfService, subject: Some(subject), until }
-        };
+        let action = Action::FinishRun { run, until };
         ports
             .commit_with_id(
                 progress.finish_request_id(ports, form, outcome)?,
@@ -95,9 +90,7 @@ pub(crate) async fn finish(ports: &Ports, progress: &RunProgress, form: &FormDat
             )
             .await
     };
-    if ports.has_level(FeatureLevel::SEVENTH)
-        && let Err(error) = commit.await
-    {
+    if let Err(error) = commit.await {
         tracing::warn!(failure = %error, "could not end a finished task; a copy of its cookie stays valid for some minutes");
     }
 }

@@ -115,9 +115,7 @@ impl RunContext<'_> {
 
     pub(crate) async fn audit_refusal(&self, causes: &[failure::FailureTerm]) -> Result<(), AppError> {
         let ports = &self.app.ports;
-        let Some(detail) = failure::detail(&self.audit_note(), causes).seal(ports).transpose()? else {
-            return Ok(());
-        };
+        let detail = failure::detail(&self.audit_note(), causes).seal(ports)?;
         let event = AuditEvent::NotServed(Site::SelfService);
         let action = Action::Record { event, subject: Some(self.subject()) };
         ports.commit_with_detail(Actor::Anonymous, action, Some(detail)).await.map(drop)

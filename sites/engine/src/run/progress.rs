@@ -105,7 +105,7 @@ pub struct RunProgress {
     /// Whether one of these was a passkey.
     #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
     pub has_passkey: bool,
-    /// The methods that the user has passed. Programs of feature level 9 drop this field and the next two.
+    /// The methods that the user has passed.
     #[serde(default, rename = "by", skip_serializing_if = "BTreeSet::is_empty")]
     pub methods: BTreeSet<MethodId>,
     /// Whether the run has added a credential.
@@ -135,7 +135,7 @@ pub struct RunProgress {
     /// Set if the run's new password is for connected systems too.
     #[serde(default, rename = "cs", skip_serializing_if = "Option::is_none")]
     pub delivered: Option<DeliveredPassword>,
-    /// Set if the run asks for one method and a consent instead of its workflow's steps. Known from feature level 9 on.
+    /// Set if the run asks for one method and a consent instead of its workflow's steps.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consent: Option<ConsentPurpose>,
 }
@@ -300,8 +300,7 @@ impl RunProgress {
         }
     }
 
-    /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], nodes of feature level 7 would
-    /// refuse its last page too.
+    /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], its last page would be refused too.
     pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         Ok(SessionId(KeyedHash(self.derive_bytes(ports, "finish", 0)?)))
     }
@@ -437,7 +436,7 @@ pub struct ProofBasis {
     pub password: PasswordDate,
     #[serde(rename = "d")]
     pub is_disabled: bool,
-    /// Whether the user was known not to be privileged. Programs of feature level 8 drop it.
+    /// Whether the user was known not to be privileged.
     #[serde(default, rename = "o", skip_serializing_if = "std::ops::Not::not")]
     pub is_ordinary: bool,
 }
@@ -459,6 +458,6 @@ pub enum RunOutcome {
     Done,
     /// The directory got the change but did not answer.
     Unknown,
-    /// There was nothing to change in the last step. Known from feature level 7 on.
+    /// There was nothing to change in the last step.
     Needless,
 }

@@ -56,7 +56,7 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
         return Ok(());
     }
     let account = context.read_account().await?;
-    // A node of feature level 7 has dropped the basis.
+    // A cookie of feature level 7 has no basis.
     let initial = basis.unwrap_or_else(|| ProofBasis::new(initial_mark, &account));
     let password = (!run_config.has_set_password).then_some(initial.password);
     let user = Party { person: *hash, mark: initial_mark, methods: context.methods(), password };

@@ -170,7 +170,7 @@ impl ApiUser {
         step: CurrentStep,
         problems: &FieldErrors,
     ) -> Result<RunPosition, ApiRefusal> {
-        let page = step.into_page(&self.texts).map_err(|error| self.to_refusal(error, None))?;
+        let page = step.into_page().map_err(|error| self.to_refusal(error, None))?;
         let position = match page.content {
             PageContent::Step { form, .. } => PositionJson::Step(form.into()),
             PageContent::End(end) => PositionJson::End(end.into()),

@@ -87,7 +87,7 @@ async fn has_established_method(context: &RunContext<'_>, state: &RealmState) ->
             _ => true,
         },
         Some(MethodId::Answers | MethodId::PrivateAddress | MethodId::WorkAddress) => false,
-        // A program of feature level 9 has taken the proof, and did not record its method.
+        // A cookie of feature level 9 names no method.
         None => {
             context.progress.has_factor
                 && state

@@ -124,7 +124,7 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
         let state = ports.request_state().await?;
         let mut basis = state.basis_of(GrantKind::Call, subject);
         basis.user.methods = context.methods();
-        let action = GrantStep::Call(CallStep::Confirm { run, valid_for }).into_action(basis, state.level());
+        let action = GrantStep::Call(CallStep::Confirm { run, valid_for }).into_action(basis);
         ports.commit_with_detail(operator, action, detail).await?;
     }
     Ok(StepResult::stay(context.progress.activity_state.clone()))

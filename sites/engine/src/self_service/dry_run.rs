@@ -67,7 +67,6 @@ pub async fn simulate_run(
             policy,
             request.workflow,
             Location::Inside,
-            ports.consensus.local_state().level(),
             ports.now(),
         ),
         None => plan_steps(&request.workflow.activities),

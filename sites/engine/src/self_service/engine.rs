@@ -24,13 +24,12 @@ use passquorum_domain::directory::ClientController;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use start::{RequestedUser, begin_run, begin_run_from_link};
 use std::sync::Arc;
 
-/// The marker of the form that asks for more time. It names no step, so older programs ignore the form.
+/// The marker of the form that asks for more time. It names no step.
 const EXTEND_MARKER: &str = "extend";
 
 #[derive(Clone)]
@@ -281,17 +280,14 @@ impl Engine {
                 SubmitResponse::Continue(self.seal_run(visitor, Some(&run_config), &updated).await?)
             }
             NextStep::Retry(problems) => {
-                // At feature level 6 all forms of a step have the same id, and errors are shown in the answer to the form.
-                let counts_tries = self.0.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
-                let updated = if counts_tries { updated.with_next_try() } else { updated };
-                let with_errors = if counts_tries && !visitor.is_program() {
+                let updated = updated.with_next_try();
+                let with_errors = if !visitor.is_program() {
                     let last_input = run_config
                         .current_activity(&updated)
                         .map(|activity| activity::retained_fields(activity, form));
                     let problems = problems.clone().localize(&self.texts_in(language.as_ref()));
                     // A long cookie is stored, and a stranger must not write to the log with each form.
-                    let may_grow =
-                        run_config.is_authenticated(&updated) && self.0.ports.has_level(FeatureLevel::EIGHTH);
+                    let may_grow = run_config.is_authenticated(&updated);
                     updated.with_rejected_form(
                         RejectedForm { problems, entered: last_input.unwrap_or_default() },
                         may_grow,

@@ -4,7 +4,7 @@ use crate::attempt::limits;
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use crate::methods::{credential_emails, grants, method_id, revocation};
+use crate::methods::{credential_emails, grants, method_id};
 use crate::notify::objection_link::{self, DisputedNotice};
 use crate::ports::Ports;
 use crate::users;
@@ -19,7 +19,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, TrustChange};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -51,28 +50,20 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
         return alert(ports, &state, objection, &note).await.map(|()| true);
     }
     let request = request_id(ports, visitor, subject, *notified_at)?;
-    let action = if state.level() >= FeatureLevel::TENTH {
-        let methods = disputed_methods(&state, &objection, used, profile.as_ref());
-        Action::Trust(
-            subject,
-            Box::new(TrustChange::Object {
-                objection,
-                account: grants::mask_account(ports, subject, user)?,
-                methods,
-            }),
-        )
-    } else {
-        Action::Object(Box::new(objection))
-    };
+    let methods = disputed_methods(&state, &objection, used, profile.as_ref());
+    let action = Action::Trust(
+        subject,
+        Box::new(TrustChange::Object {
+            objection,
+            account: grants::mask_account(ports, subject, user)?,
+            methods,
+        }),
+    );
     match ports.commit_with_id(request, Actor::Anonymous, action, Some(ports.seal_detail(&note)?)).await {
         Err(error) if error.code == ErrorCode::TokenInvalid => return Err(void_link_error()),
         other => other?,
     };
-    // Below feature level 10 the command spares what was approved.
-    if state.level() < FeatureLevel::TENTH && state.stored_outcome(request).is_none() {
-        revocation::revoke_proofs(ports, &Actor::Anonymous, subject, None).await;
-        ports.commit(Actor::Anonymous, Action::WithdrawPasscode(subject)).await?;
-    }
+
     // A repeated form succeeds even after the lock has ended.
     ports.current_state().await?.objection_lock_end(subject, ports.now()).ok_or_else(void_link_error)?;
     source.refund(ports).await;

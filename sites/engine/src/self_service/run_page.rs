@@ -1,13 +1,14 @@
 //! The page of a run with all texts in one language. Sites and programs show it without knowing the activities.
 
 use super::outcome::EndPage;
-use super::{CurrentStep, StepState};
+use super::{CurrentStep, RunSummary};
 use crate::activity;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
 
 use crate::visitor::step_form::StepForm;
+use crate::visitor::variant_index::VariantIndex;
 use passquorum_domain::policy::workflow::Activity;
 
 use serde::{Deserialize, Serialize};
@@ -94,27 +95,15 @@ pub fn progress_bar(activities: &[Activity], current: usize, texts: &Texts) -> V
 }
 
 impl CurrentStep {
-    /// Returns the page with its texts.
-    pub fn into_page(self, texts: &Texts) -> Result<RunPage, AppError> {
-        let Self { run, step } = self;
-        let end = run.activities.len().saturating_add(1);
-        Ok(match step {
-            StepState::Localized(page) => serde_json::from_str(&page).map_err(AppError::internal)?,
-            StepState::Open { view, csrf } => RunPage {
-                time_left: None,
-                bar: progress_bar(&run.activities, run.position.saturating_add(1).min(end), texts),
-                content: PageContent::Step {
-                    form: activity::build_form(view, texts),
-                    problems: FieldErrors::default(),
-                    csrf,
-                    proof: run.activities.get(run.position).and_then(ProofKind::for_activity),
-                },
-            },
-            StepState::Ended(outcome) => RunPage {
-                time_left: None,
-                bar: progress_bar(&run.activities, end, texts),
-                content: PageContent::End(EndPage::new(&run, outcome, texts)),
-            },
+    pub(super) fn new(run: RunSummary, page: &RunPage) -> Result<Self, AppError> {
+        Ok(Self {
+            run: RunSummary { activities: Vec::new(), ..run },
+            variant: VariantIndex,
+            page: serde_json::to_string(page).map_err(AppError::internal)?,
         })
+    }
+
+    pub fn into_page(self) -> Result<RunPage, AppError> {
+        serde_json::from_str(&self.page).map_err(AppError::internal)
     }
 }

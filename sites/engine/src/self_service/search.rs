@@ -3,7 +3,7 @@
 
 use super::admission::check_start_limit;
 use super::tasks::PERSON_FIELD;
-use crate::activity::{CaptchaCheck, StepView};
+use crate::activity::CaptchaCheck;
 use crate::app::App;
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
@@ -43,14 +43,11 @@ pub(super) async fn search(app: &App, visitor: &Visitor, form: &FormData) -> Res
     };
     let check = CaptchaCheck { ports, origin, settings: Captcha::default(), derive_bytes: Box::new(derive) };
     if form.text("challenge").is_none() {
-        return Ok(SearchOutcome::Check {
-            view: StepView::for_captcha(&check, None)?,
-            problems: FieldErrors::default(),
-        });
+        return Ok(SearchOutcome::Check { view: check.view(None)?, problems: FieldErrors::default() });
     }
     let problems = check.verify(form).await?;
     if !problems.is_empty() {
-        return Ok(SearchOutcome::Check { view: StepView::for_captcha(&check, Some(form))?, problems });
+        return Ok(SearchOutcome::Check { view: check.view(Some(form))?, problems });
     }
     check_start_limit(app, &state, config, origin)?;
     let note = AuditNote::visit(input, origin);

@@ -3,7 +3,7 @@
 use super::admission::check_location;
 use super::consent;
 use super::systems;
-use crate::activity::{self, StepView};
+use crate::activity::{self};
 use crate::app::App;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
@@ -14,13 +14,13 @@ use crate::run::{
     NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, proof_basis, update,
 };
 use crate::users;
+use crate::visitor::step_form::StepForm;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
 
 /// The page of the present step. `form` is the last input, if the step is shown again.
@@ -31,17 +31,17 @@ pub(crate) async fn show(
     visitor: &Visitor,
     form: Option<&FormData>,
     texts: &Texts,
-) -> Result<StepView, AppError> {
+) -> Result<StepForm, AppError> {
     let context = RunContext::new(app, run_config, progress, visitor);
     check_location(&context).await?;
     proof_basis::verify(&context).await?;
     if let Some(purpose) = progress.pending_consent() {
-        return consent::show(&context, purpose).await.map(StepView::Form);
+        return consent::show(&context, purpose).await;
     }
     if context.is_in_browser() && !context.is_anonymous() {
         activity::check_password_step_ahead(&context).await?;
     }
-    StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
+    activity::show(&context, require_activity(run_config, progress)?, form, texts).await
 }
 
 /// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.
@@ -84,7 +84,6 @@ pub(crate) async fn submit(
         Err(error) if locks_single_method(&context, &error) && !visitor.is_program() => {
             let mut problems = FieldErrors::default();
             let is_ended_by_unlock = ["password", "current"].iter().any(|field| form.text(field).is_some())
-                && app.ports.has_level(FeatureLevel::ELEVENTH)
                 && app
                     .ports
                     .consensus

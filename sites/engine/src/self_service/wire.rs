@@ -124,9 +124,7 @@ pub async fn dispatch(
         SelfServiceRequest::ShowIn { language, run } => {
             SelfServiceResponse::Step(service.show_step(visitor, language, run).await?)
         }
-        SelfServiceRequest::Submit { run, form } | SelfServiceRequest::SubmitOnly { run, form, .. } => {
-            service.submit_step(visitor, run, form).await?.into()
-        }
+        SelfServiceRequest::Submit { run, form } => service.submit_step(visitor, run, form).await?.into(),
         SelfServiceRequest::End { run } => {
             service.end_run(visitor, run).await?;
             SelfServiceResponse::Ended
@@ -138,7 +136,9 @@ pub async fn dispatch(
                 SelfServiceResponse::Objected { has_spared_passcode: false }
             }
         }
-        SelfServiceRequest::Former => return Err(AppError::new(ErrorCode::BadInput)),
+        SelfServiceRequest::Former | SelfServiceRequest::FormerSubmit => {
+            return Err(AppError::new(ErrorCode::BadInput));
+        }
     })
 }
 

@@ -40,7 +40,6 @@ use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
 
@@ -223,11 +222,8 @@ pub async fn record_refusal(ports: &Ports, site: Site, note: &str, error: AppErr
 /// The key under which wrong passwords and factors of a user at a site are counted. It differs from that of Self-Service, where any
 /// stranger could lock staff out by wrong answers. This lock only ends by time: the helpdesk cannot end it while its own sign-in is locked.
 fn counter_key(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, VaultError> {
-    // Programs of feature level 6 count both sites together, under the Admin site's key.
-    let has_own_counter =
-        site == Site::Helpdesk && ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
     let prefix: &[u8] =
-        if has_own_counter { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
+        if site == Site::Helpdesk { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
     let data = [prefix, &subject.0].concat();
     ports.vault.keyed_hash(KeyPurpose::Subject, &data)
 }

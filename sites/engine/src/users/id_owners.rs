@@ -1,4 +1,4 @@
-//! The leader's one-time duty in a realm that reaches feature level 9 with several directories: to record which one owns each id.
+//! The leader's one-time duty in a realm that had several directories before feature level 9: to record which one owns each id.
 
 use super::identity::{bare_key, is_in_use, qualified_key};
 use super::listing;

@@ -15,7 +15,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeMap;
@@ -197,7 +196,7 @@ pub(crate) async fn reserve_key(
     if duplicates.iter().any(Option::is_some) {
         return Err(AppError::new(ErrorCode::SessionExpired));
     }
-    if needs_owner_records(&ports.consensus.local_state()) {
+    if ports.consensus.local_state().lacks_id_owners() {
         // The leader may have listed this directory before the account existed.
         let directory = user_id(&ports.consensus.local_state(), user).directory;
         let record = OwnerRecord::Owned { directory, keys: vec![bare_key(ports, user.guid)?] };
@@ -212,11 +211,7 @@ pub(crate) async fn reserve_key(
 pub async fn notices(ports: &Ports, state: &RealmState) -> Vec<Finding> {
     let mut notices = Vec::from_iter(shared_ids_notice(ports, state).await);
     if state.lacks_id_owners() {
-        let remedy = if state.level() < FeatureLevel::NINTH {
-            "Run `passquorum upgrade finalise`."
-        } else {
-            "The leader records it once it can list the users of every connection. If this lasts, read the leader's log."
-        };
+        let remedy = "The leader records it once it can list the users of every connection. If this lasts, read the leader's log.";
         let message = "The realm has not recorded which directory owns each user's id. Until then, accounts with equal ids are not \
                     served, and registering a method needs all directories.";
         notices.push(Finding::new(FindingCode::SharedId, message, remedy).about("owners"));
@@ -244,8 +239,4 @@ async fn shared_ids_notice(ports: &Ports, state: &RealmState) -> Option<Finding>
         );
         Finding::new(FindingCode::SharedId, message, remedy).about("accounts")
     })
-}
-
-pub(crate) fn needs_owner_records(state: &RealmState) -> bool {
-    state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
 }

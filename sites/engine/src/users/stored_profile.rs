@@ -13,7 +13,6 @@ use passquorum_domain::policy::profile::{DirectoryProfile, ProfileStamp, Profile
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, Vault};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -91,7 +90,7 @@ pub(crate) fn seal_for(
     let state = ports.consensus.local_state();
     let id = identity::user_id(&state, user);
     let is_default = state.default_owner() == Some(id.directory) && identity::owns_id(ports, user)?;
-    if is_default || state.level() < FeatureLevel::NINTH {
+    if is_default {
         seal(&*ports.vault, user.guid, registered, current)
     } else {
         seal_bound(&*ports.vault, &id.to_bytes(), registered, current)

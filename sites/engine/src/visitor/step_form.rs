@@ -337,7 +337,7 @@ impl RuleText {
     }
 }
 
-/// How a page presents a button among the fields. It travels as the button's value, which older DMZ nodes ignore.
+/// How a page presents a button among the fields. It travels as the button's value.
 #[derive(Clone, Copy)]
 pub(crate) enum ButtonRole {
     Recommended,

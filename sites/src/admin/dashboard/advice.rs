@@ -6,7 +6,6 @@ use passquorum_domain::projections;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::safeguards::{self, Safeguard};
 
@@ -57,8 +56,7 @@ pub(super) fn collect(
         }
     }
     let backup_codes = [FindingCode::BackupFailing, FindingCode::BackupOld, FindingCode::BackupLacksKey];
-    if state.level() >= FeatureLevel::NINTH
-        && !backup_codes.iter().any(|code| findings.contains(code))
+    if !backup_codes.iter().any(|code| findings.contains(code))
         && let Err(problem) = state.backup_status().check_current(now)
     {
         add(problem, "Set up backups", "/admin/#backups");
@@ -104,7 +102,7 @@ fn suggest_improvements(state: &RealmState, config: &RealmConfig, now: Timestamp
         add(format!("Recommended safeguards that are off: {off_count}."), "Review them", "/admin/safeguards");
     }
     let is_on = |name| Safeguard::find(name).is_some_and(|safeguard| safeguard.is_on(config));
-    if is_on(safeguards::PASSWORD_TASKS_INSIDE) && state.level() >= FeatureLevel::ELEVENTH {
+    if is_on(safeguards::PASSWORD_TASKS_INSIDE) {
         add(
             "Users cannot change an expiring password from home, and may call the helpdesk.".to_owned(),
             "Allow it with a strong method",

@@ -1,7 +1,6 @@
 //! Each node's last completed backup.
 
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::locale::Texts;
 
 pub(super) struct BackupOverview {
@@ -16,9 +15,8 @@ pub(super) struct BackupRow {
     pub(super) notes: String,
 }
 
-/// `None` while the realm records no completed backups.
-pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> Option<BackupOverview> {
-    let status = (state.level() >= FeatureLevel::NINTH).then(|| state.backup_status())?;
+pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> BackupOverview {
+    let status = state.backup_status();
     let mut rows = Vec::new();
     for node in &status.nodes {
         let last = node.backups.last_completed();
@@ -34,5 +32,5 @@ pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> Option<Backup
             notes: notes.into_iter().flatten().collect::<Vec<_>>().join(" "),
         });
     }
-    Some(BackupOverview { is_scheduled: status.schedule.is_some(), rows })
+    BackupOverview { is_scheduled: status.schedule.is_some(), rows }
 }

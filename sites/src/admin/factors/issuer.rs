@@ -10,7 +10,6 @@ use crate::admin::form::setting_inputs;
 use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, OidcIssuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
     ASSURANCE_SETTINGS, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER_SETTINGS,
@@ -110,8 +109,7 @@ impl FactorSettingsForm for IssuerForm {
             &[ISSUER_SETTINGS, ASSURANCE_SETTINGS, &[GROUPS_CLAIM]].concat(),
             &self.issuer,
         );
-        // Below feature level 8 the realm cannot store any of the three.
-        if self.index.is_none() && issuer.lacks_assurance() && reader.level >= FeatureLevel::EIGHTH {
+        if self.index.is_none() && issuer.lacks_assurance() {
             fields.add_problem(&format!("{FIELD_PREFIX}.assurance_values"), NO_ASSURANCE_MESSAGE);
         }
         let groups = config.user_connections().flat_map(|connection| {

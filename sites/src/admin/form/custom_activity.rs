@@ -21,7 +21,7 @@ const FIELD_KIND_OPTIONS: [(&str, &str); 5] = [
     ("label", "No input: users only read the label"),
 ];
 
-const SCRIPT_HINT: &str = "Written in Rhai, at most 20000 characters. pre_load(run) may show(text). post_load(run) and pre_executing(run) may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.form contains what the user entered. run.values contains the values that were set before. run.time (from feature level 6) contains the date, weekday, hour and minute in UTC. Administrators see the output of print(text) on the Scripts page and in a dry run: print no secrets.";
+const SCRIPT_HINT: &str = "Written in Rhai, at most 20000 characters. pre_load(run) may show(text). post_load(run) and pre_executing(run) may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.form contains what the user entered. run.values contains the values that were set before. run.time contains the date, weekday, hour and minute in UTC. Administrators see the output of print(text) on the Scripts page and in a dry run: print no secrets.";
 
 fn row_prefix(prefix: &str, number: usize) -> String {
     format!("{prefix}.field.{number}")

@@ -25,7 +25,6 @@ pub(crate) fn closest_preset(policy: &ManagementPolicy) -> PolicyPreset {
     }
 }
 
-/// A form of an earlier release names none.
 pub(crate) fn read(fields: &FormReader) -> Option<PolicyPreset> {
     fields.raw(PRESET_FIELD).parse().ok()
 }

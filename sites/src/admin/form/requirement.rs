@@ -46,11 +46,8 @@ pub(crate) fn posted_groups(fields: &FormReader) -> FormSection {
     FormSection::new("", "", inputs.collect())
 }
 
-/// A form of feature level 6 has no such inputs.
 pub(crate) fn read_requirement(fields: &mut FormReader, prefix: &str) -> ProofRequirement {
-    let default = ProofRequirement::default();
-    let is_missing = fields.fields_with_prefix(&format!("{prefix}.")).is_empty();
-    if is_missing { default } else { setting_inputs::read(fields, prefix, REQUIREMENT_SETTINGS, &default) }
+    setting_inputs::read(fields, prefix, REQUIREMENT_SETTINGS, &ProofRequirement::default())
 }
 
 /// Reads [`privileged_inputs`] back.

@@ -2,10 +2,6 @@
 
 use passquorum_sites_engine::ports::ManualPage;
 
-/// Released pages that are now part of another, each with that page.
-const MOVED_PAGES: [(&str, &str); 3] =
-    [("distance", "data-centres"), ("proofs", "factors"), ("side-by-side", "legacy-clients")];
-
 /// The name of a page in URLs, such as `install` or `ops/runbooks/upgrade`.
 pub(super) fn page_name(page: &ManualPage) -> &'static str {
     path_to_name(page.path)
@@ -19,7 +15,6 @@ fn path_to_name(path: &str) -> &str {
 }
 
 pub(super) fn find_page<'m>(manual: &'m [ManualPage], name: &str) -> Option<&'m ManualPage> {
-    let name = MOVED_PAGES.iter().find(|(former, _)| *former == name).map_or(name, |(_, page)| *page);
     manual.iter().find(|page| page_name(page) == name)
 }
 

@@ -1,7 +1,6 @@
 //! The methods of a policy, and the attack paths that result.
 
 use crate::admin::form::fields::FormReader;
-use crate::admin::form::groups::{group_inputs, read_groups};
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::requirement::{privileged_inputs, read_privileged, read_requirement};
 use crate::admin::form::{checkboxes, setting_inputs};
@@ -11,22 +10,19 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::workflow::Workflow;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT_SETTINGS;
 use passquorum_sites_engine::configuration::settings::policy::{
-    FIRST_PASSWORD, GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, OFFERED_METHODS,
-    PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARD_SETTINGS,
+    FIRST_PASSWORD, OFFERED_METHODS, QUESTIONS_UNTIL,
 };
 use passquorum_sites_engine::ports::Ports;
 
 const FIELD_PREFIX: &str = "methods";
 const REQUIREMENT_PREFIX: &str = "methods.needs";
 const METHOD_COUNT_FIELD: &str = "methods.needs.methods";
-const PROTECTED_GROUPS_FIELD: &str = "safeguards.protected_groups";
 /// The time that the form proposes for users to move away from questions, and their reminders in days.
 const DEFAULT_MIGRATION_PERIOD: Span = Span::days(90);
 const DEFAULT_REMINDER_DAYS: [u16; 3] = [14, 45, 75];
@@ -36,14 +32,12 @@ const DEFAULT_REMINDER_DAYS: [u16; 3] = [14, 45, 75];
 pub struct MethodsContext {
     /// The realm's settings, with the address that passkeys would get.
     pub(crate) factors: FactorSettings,
-    level: FeatureLevel,
     now: Timestamp,
 }
 
 impl MethodsContext {
     pub(crate) fn new(ports: &Ports, config: &RealmConfig) -> Self {
-        let level = ports.consensus.local_state().level();
-        Self { factors: default_policy::factors_for_first_node(ports, config), level, now: ports.now() }
+        Self { factors: default_policy::factors_for_first_node(ports, config), now: ports.now() }
     }
 }
 
@@ -82,7 +76,7 @@ pub(super) fn main_sections(
         }
         offered.extend(setting_inputs::inputs(FIELD_PREFIX, &[QUESTIONS_UNTIL], &list));
     }
-    let attack_paths = AttackPathAnalysis::new(config, context.level, context.now).table(policy);
+    let attack_paths = AttackPathAnalysis::new(config, context.now).table(policy);
     vec![
         FormSection::new("Methods", methods_note(policy, context), offered),
         FormSection::note("The weakest way in, as last saved", &[]).with_attack_table(attack_paths),
@@ -104,27 +98,6 @@ pub(super) fn advanced_sections(policy: &ManagementPolicy, config: &RealmConfig)
     ]
 }
 
-/// During an upgrade the form may be posted to a node of 0.3.0, which turns these safeguards off if their fields are missing.
-pub(super) fn upgrade_section(
-    policy: &ManagementPolicy,
-    config: &RealmConfig,
-    context: &MethodsContext,
-) -> Option<FormSection> {
-    if context.level >= FeatureLevel::TENTH {
-        return None;
-    }
-    let settings = [SAFEGUARD_SETTINGS, GUESS_LIMIT_SETTINGS].concat();
-    let mut inputs = setting_inputs::inputs("safeguards", &settings, &policy.safeguards);
-    let groups =
-        group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups).into_iter();
-    inputs.extend(groups.map(|input| {
-        EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
-            .append_hint(PROTECTED_GROUPS.hint)
-    }));
-    let note = "Once the upgrade is finalised, these settings move to the page Safeguards of this policy.";
-    Some(FormSection::new("Safeguards", note, inputs).full_role_only().in_tab("Verification"))
-}
-
 fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     let mut note = OFFERED_METHODS.hint.to_owned();
     if policy.methods.is_none() {
@@ -143,26 +116,7 @@ fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
 }
 
 /// Reads the methods and the first password into `next`. A policy without a list gets one only if the administrator has changed the methods.
-pub(super) fn read_into(
-    fields: &mut FormReader,
-    current: &ManagementPolicy,
-    config: &RealmConfig,
-    next: &mut ManagementPolicy,
-) {
-    // A form of an earlier release has no such fields.
-    if fields.fields_with_prefix(METHOD_COUNT_FIELD).is_empty() {
-        return;
-    }
-    // Only a form that was shown during an upgrade has safeguards.
-    if !fields.fields_with_prefix("safeguards.max_failures").is_empty() {
-        let settings = [SAFEGUARD_SETTINGS, GUESS_LIMIT_SETTINGS].concat();
-        next.safeguards = setting_inputs::read(fields, "safeguards", &settings, &current.safeguards);
-        next.safeguards.protected_groups = read_groups(fields, PROTECTED_GROUPS_FIELD, config);
-    }
-    if !fields.fields_with_prefix("safeguards.passcode_delay").is_empty() {
-        let settings = [LOCATION_SETTINGS, IMPOSTOR_SETTINGS].concat();
-        next.safeguards = setting_inputs::read(fields, "safeguards", &settings, &next.safeguards);
-    }
+pub(super) fn read_into(fields: &mut FormReader, current: &ManagementPolicy, next: &mut ManagementPolicy) {
     next.first_password =
         setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &current.first_password);
     let current_list = current.closest_methods();

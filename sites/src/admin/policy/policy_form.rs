@@ -96,7 +96,6 @@ pub fn sections(
     let original = advanced_sections(&original, config, languages);
     sections.push(preset_comparison::heading(&sections, &advanced, preset, &original));
     sections.extend(advanced);
-    sections.extend(methods_form::upgrade_section(policy, config, methods));
     sections
 }
 
@@ -250,7 +249,7 @@ pub fn read_policy(
     if !fields.fields_with_prefix("qa.").is_empty() {
         policy.qa = setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &current.qa);
     }
-    methods_form::read_into(fields, current, config, &mut policy);
+    methods_form::read_into(fields, current, &mut policy);
     policy
 }
 

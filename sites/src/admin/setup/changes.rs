@@ -18,7 +18,6 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::{Directory, UserLookup, random_uuid};
 use passquorum_domain::projections::findings::Severity;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
@@ -144,7 +143,7 @@ async fn read_users(
             if let Some(current) = current {
                 (policy.id, policy.name) = (current.id, current.name.clone());
             }
-            if let Some(preset) = preset.filter(|_| ports.has_level(FeatureLevel::EIGHTH)) {
+            if let Some(preset) = preset {
                 preset.apply(&mut policy, default_policy::has_passkeys(&factors));
             }
             policy
@@ -197,16 +196,13 @@ async fn read_administrators(
             }
         }
     }
-    if ports.has_level(FeatureLevel::EIGHTH) {
-        // This browser registers the first administrator's factor, and security questions were the administrator's choice.
-        let level = ports.consensus.local_state().level();
-        let context = PlanContext { level, now: ports.now(), keeps_administrator: true };
-        next = SafeguardPlan::new(&next, context, |safeguard| {
-            safeguard.is_default() && safeguard.name != NO_QUESTIONS
-        })
-        .next;
-        next.general.languages.offered = Locales::built_in().known_languages();
-    }
+    // This browser registers the first administrator's factor, and security questions were the administrator's choice.
+    let context = PlanContext { now: ports.now(), keeps_administrator: true };
+    next = SafeguardPlan::new(&next, context, |safeguard| {
+        safeguard.is_default() && safeguard.name != NO_QUESTIONS
+    })
+    .next;
+    next.general.languages.offered = Locales::built_in().known_languages();
     Ok(Some(ConfigChange::Replace(Box::new(next))))
 }
 

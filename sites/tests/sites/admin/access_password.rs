@@ -4,7 +4,7 @@ use super::*;
 
 #[tokio::test]
 async fn a_merge_never_joins_the_password_of_one_revision_with_the_servers_of_another() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/connections/new").await;
     let id = page.html.split("action=\"/admin/connections/").nth(1).unwrap().split('"').next().unwrap();

@@ -25,7 +25,7 @@ async fn confirm_twice(world: &World, browser: &mut Browser, path: &str, review:
 
 #[tokio::test]
 async fn a_refused_access_account_needs_a_second_confirmation_also_in_a_rollback() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/connections/{SECOND}");
     let form = browser.get("/admin/connections/new").await;
@@ -52,7 +52,7 @@ async fn a_refused_access_account_needs_a_second_confirmation_also_in_a_rollback
 
 #[tokio::test]
 async fn an_unreachable_service_holds_up_only_its_own_change() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = "/admin/passwords/systems/new-scim";
     let form = browser.get(path).await;

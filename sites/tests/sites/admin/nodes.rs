@@ -80,7 +80,7 @@ async fn a_url_at_which_passkeys_fail_is_reported_until_it_is_a_site_url() {
     const NEW: &str = "https://pw.example.com";
     const CHECKLIST_LINK: &str = "Change the site URLs</a>";
 
-    let world = World::raised();
+    let world = World::new();
     assert!(findings(&world.consensus.state()).is_empty(), "nothing uses passkeys");
     configure(&world, |factors| {
         factors.sites = vec![OLD.parse().unwrap()];

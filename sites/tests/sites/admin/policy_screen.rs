@@ -19,7 +19,7 @@ fn policy_path() -> String {
 }
 
 fn world_with(preset: PolicyPreset) -> World {
-    let world = World::raised();
+    let world = World::new();
     let ManagementPolicy { name, scope, .. } = crate::fakes::policy();
     let mut ids = (1000..).map(Uuid::from_u128);
     let mut policy = ManagementPolicy { name, scope, ..new_policy(POLICY, || ids.next().unwrap()) };

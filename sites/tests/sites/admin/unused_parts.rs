@@ -16,7 +16,7 @@ fn apply_standard_preset(world: &World) {
 
 #[tokio::test]
 async fn rarely_used_parts_follow_the_main_choice() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let policy_path = format!("/admin/policies/{POLICY}");
     for (path, first, later) in [
@@ -30,7 +30,7 @@ async fn rarely_used_parts_follow_the_main_choice() {
 
 #[tokio::test]
 async fn the_menu_lists_an_unused_page_only_while_it_is_open() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     for (path, entry) in [("/admin/scripts", ">Scripts</a>"), ("/admin/directory", ">Legacy clients</a>")] {
         assert!(!browser.get("/admin/policies").await.html.contains(entry), "{entry}");
@@ -40,7 +40,7 @@ async fn the_menu_lists_an_unused_page_only_while_it_is_open() {
 
 #[tokio::test]
 async fn a_policy_without_questions_hides_and_keeps_their_settings() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
     let with_questions = browser.get(&path).await;
@@ -59,7 +59,7 @@ async fn a_policy_without_questions_hides_and_keeps_their_settings() {
 #[tokio::test]
 async fn the_designer_folds_activities_that_ignore_the_list_of_methods() {
     const FOLD: &str = "Activities with their own methods";
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/workflows/new");
     let page = browser.get(&path).await;

@@ -11,8 +11,6 @@ const PLAN: &str = "/api/v1/workflows/plan";
 async fn exported_bundle_is_planned_and_applied_elsewhere() {
     let test = Api::new();
     let production = Api::new();
-    test.world.raise();
-    production.world.raise();
     let config = async |api: &Api| api.call("GET", "/api/v1/config", &[], "").await.json();
     let mut theirs = config(&test).await["policies"][0].clone();
     theirs["workflows"][0]["name"] = json!("Lost it");

@@ -26,7 +26,6 @@ fn token(api: &Api) -> Vec<u8> {
 
 async fn with_wiki() -> Api {
     let api = Api::new();
-    api.world.raise();
     assert_eq!(api.on_top("PUT", PATH, &body(URL, Some("T0KEN"))).await.status, 200);
     api
 }
@@ -74,7 +73,6 @@ async fn saving_names_why_a_service_cannot_be_used() {
         (Err(ServiceError::Untrusted("unknown CA".to_owned())), "unknown CA"),
     ] {
         let api = Api::new();
-        api.world.raise();
         *api.world.services.0.lock().unwrap() = Some(Arc::new(HtmlService(response)));
         let saved = api.on_top("PUT", PATH, &body(URL, Some("T0KEN"))).await.json();
         assert!(saved["warnings"].to_string().contains(cause), "{saved}");

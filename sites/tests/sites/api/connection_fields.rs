@@ -26,7 +26,6 @@ async fn put(api: &Api, field: &str, value: Option<&str>) -> Answer {
 #[tokio::test]
 async fn optional_fields_are_set_kept_and_removed() {
     let api = Api::new();
-    api.world.raise();
     for (field, value) in [
         ("user_filter", "(objectClass=posixAccount)"),
         ("disabled_filter", "(employeeType=disabled)"),
@@ -45,7 +44,6 @@ async fn optional_fields_are_set_kept_and_removed() {
 #[tokio::test]
 async fn a_malformed_filter_is_refused_with_its_field() {
     let api = Api::new();
-    api.world.raise();
     for field in ["user_filter", "disabled_filter"] {
         let problem = put(&api, field, Some("(uid=a")).await.problem(400, "PQ-BAD-INPUT");
         assert!(problem.to_string().contains(field), "{problem}");
@@ -56,7 +54,6 @@ async fn a_malformed_filter_is_refused_with_its_field() {
 async fn a_filter_that_leaves_nobody_gets_a_warning_and_a_finding() {
     for is_disabled in [false, true] {
         let api = Api::new();
-        api.world.raise();
         let mut user = api.world.directory.user("alice");
         user.record.status.disabled = is_disabled;
         api.world.second.add(user);

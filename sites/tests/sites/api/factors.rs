@@ -49,7 +49,6 @@ impl Api {
 
     async fn with_factors() -> Self {
         let api = Self::new();
-        api.world.raise();
         let saved = api.put_now(PATH, &body()).await;
         assert_eq!(saved.status, 200, "{}", saved.json());
         api
@@ -130,12 +129,4 @@ async fn a_wrong_body_is_refused_without_being_quoted() {
     let mut empty = body();
     empty["issuers"][0]["secret"] = "".into();
     assert_eq!(refused_fields(api.put_now(PATH, &empty).await), ["issuers[0].secret"]);
-}
-
-#[tokio::test]
-async fn factor_settings_require_a_finished_upgrade() {
-    let api = Api::new();
-    let refused = api.put_now(PATH, &body()).await;
-    assert_eq!(refused.json()["code"], "PQ-UPGRADE-UNFINISHED");
-    assert!(api.factors().is_default());
 }

@@ -112,7 +112,7 @@ fn right(person: &Value) -> Value {
 
 /// A realm with this helpdesk policy that demands the verification of callers. alice is registered.
 async fn verifying(helpdesk: HelpdeskPolicy) -> World {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..helpdesk });
     world.directory.changes.lock().unwrap().clear();
@@ -203,7 +203,7 @@ async fn tasks_are_refused_for_unverified_callers() {
 
 #[tokio::test]
 async fn answers_are_shown_to_whoever_compares_them_and_judged_once() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.helpdesk.verification = Some(CallerVerification { check: CallerCheck::OperatorSees, ..VERIFIED });
@@ -231,7 +231,7 @@ async fn answers_are_shown_to_whoever_compares_them_and_judged_once() {
 
 #[tokio::test]
 async fn operator_cannot_see_another_policys_users() {
-    let world = World::raised();
+    let world = World::new();
     let dn = |text: &str| DistinguishedName::parse(text).unwrap();
     let group = dn("CN=Rest Desk,DC=example,DC=com");
     let mut rest = ManagementPolicy { id: PolicyId(Uuid::from_u128(77)), name: "Rest".into(), ..policy() };
@@ -256,7 +256,7 @@ async fn operator_cannot_see_another_policys_users() {
 
 #[tokio::test]
 async fn wrong_passwords_of_an_operator_lock_as_they_do_at_the_site() {
-    let mut helpdesk = HelpdeskClient::of(World::raised()).await;
+    let mut helpdesk = HelpdeskClient::of(World::new()).await;
     let wrong = helpdesk.sign_in("hilda", "wrong").await.problem(400, "PQ-WRONG-CREDENTIALS");
     for (name, password) in [("alice", "Alice-0ld-Secret"), ("nobody", "wrong")] {
         assert_eq!(
@@ -307,7 +307,7 @@ async fn a_session_and_a_proof_are_worth_nothing_with_another_token_nor_after_th
 
 #[tokio::test]
 async fn a_repeated_request_does_the_task_once() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut helpdesk = HelpdeskClient::of(world).await;
     let tasks = [HelpdeskTask::AssignPasscode, HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange];
@@ -332,7 +332,7 @@ async fn a_repeated_request_does_the_task_once() {
 
 #[tokio::test]
 async fn definite_failure_is_retried_under_the_same_key() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut helpdesk = HelpdeskClient::of(world).await;
     let new = |new: &str| json!({ "task": HelpdeskTask::ResetPassword, "fields": { "new": new } });
@@ -406,7 +406,7 @@ async fn a_workflow_is_done_in_one_go_and_once_and_tells_where_it_stopped() {
 
 #[tokio::test]
 async fn operator_errors_are_localised_and_include_uncertain_passwords() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut helpdesk = HelpdeskClient::of(world).await;
     let body = json!({ "name": "hilda", "password": "Hilda-0ld-Secret", "language": "de" });
@@ -471,7 +471,7 @@ async fn initial_workflow_form_is_described_and_validated() {
 
 #[tokio::test]
 async fn operators_who_need_a_second_factor_are_refused_and_so_are_their_earlier_sessions() {
-    let mut helpdesk = HelpdeskClient::of(World::raised()).await;
+    let mut helpdesk = HelpdeskClient::of(World::new()).await;
     helpdesk.find("alice").await.turn();
     crate::sign_in::second_factor::demand(
         helpdesk.world(),
@@ -485,7 +485,7 @@ async fn operators_who_need_a_second_factor_are_refused_and_so_are_their_earlier
 
 #[tokio::test]
 async fn a_node_that_has_not_heard_of_a_sign_out_refuses_that_session() {
-    let helpdesk = HelpdeskClient::of(World::raised()).await;
+    let helpdesk = HelpdeskClient::of(World::new()).await;
     let sign_out =
         async || helpdesk.post("sign-out", "", json!({ "session": helpdesk.session })).await.status;
     helpdesk.world().consensus.fall_behind();

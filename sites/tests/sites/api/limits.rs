@@ -1,6 +1,7 @@
 //! The limits on load, for the realm as a whole and for one network source.
 
 use super::{Answer, Api, PROXY};
+use crate::browser::Browser;
 use crate::fakes::Quorum;
 use axum::body::{Body, Bytes};
 use http::Request;
@@ -96,9 +97,13 @@ async fn concurrency_limit_applies_per_source_behind_a_proxy() {
         let mut held = Box::pin(api.router.clone().oneshot(slow("203.0.113.9")));
         // The zero timeout runs the request until it blocks.
         assert!(tokio::time::timeout(Duration::ZERO, &mut held).await.is_err());
-        let refused = tokio::time::timeout(LIMIT, api.send(slow("203.0.113.9"))).await.unwrap();
+        let mut browser = Browser::new(api.router.clone());
+        let mut refused = tokio::time::timeout(LIMIT, browser.send(slow("203.0.113.9"))).await.unwrap();
+        if refused.status.is_redirection() {
+            refused = browser.get(path).await;
+        }
         assert_eq!(refused.status.as_u16(), 429, "{path}");
-        assert!(String::from_utf8_lossy(&refused.body).contains("PQ-TOO-MANY-REQUESTS"));
+        assert!(refused.html.contains("PQ-TOO-MANY-REQUESTS"));
         let mut other = Box::pin(api.router.clone().oneshot(slow("203.0.113.10")));
         assert!(tokio::time::timeout(Duration::ZERO, &mut other).await.is_err(), "{path}");
         drop(held);

@@ -19,7 +19,6 @@ use serde_json::{Value, json};
 async fn realm() -> Api {
     let api = Api::new();
     let world = &api.world;
-    world.raise();
     for (account, password) in [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret")] {
         register(&world.node("n1"), account, password).await;
     }
@@ -176,7 +175,6 @@ async fn the_count_fades_answers_only_for_users_who_had_a_factor() {
 #[tokio::test]
 async fn the_report_names_the_users_whose_recovery_codes_were_voided() {
     let api = Api::new();
-    api.world.raise();
     take_methods(&api.world, 1);
     add_app(&api.world, "alice").await;
     add_codes(&mut at_methods(&api.world, "bob").await).await;
@@ -205,7 +203,6 @@ async fn a_passcode_response_reports_a_disabled_account() {
 #[tokio::test]
 async fn unregistering_ends_the_passcode_of_a_user_without_a_profile() {
     let api = Api::new();
-    api.world.raise();
     crate::helpdesk_tasks::configure(&api.world, crate::helpdesk_tasks::all());
     for who in [json!({ "users": ["bob"] }), json!({ "group": "CN=Staff,DC=example,DC=com" })] {
         assert_eq!(post(&api, "methods/passcode", json!({ "name": "bob" })).await.status, 200);
@@ -221,7 +218,6 @@ async fn unregistering_ends_the_passcode_of_a_user_without_a_profile() {
 #[tokio::test]
 async fn unregistering_an_ou_ends_the_proofs_of_users_who_never_registered() {
     let api = Api::new();
-    api.world.raise();
     let ou = "OU=Users,DC=example,DC=com";
     let bob = subject(&api.world, "bob");
     let before = api.consensus.state().revocation(bob).mark;

@@ -10,14 +10,11 @@ use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::projections::findings::{FindingCode, Severity};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites_engine::configuration::notices;
 use serde_json::json;
 
 const CLEAR: &str = "/admin/users/clear-objection";
-const LEVELS: [FeatureLevel; 2] = [FeatureLevel::NINTH, FeatureLevel::TENTH];
 
 pub(crate) async fn object(world: &World, account: &str) {
     let ports = world.ports();
@@ -39,13 +36,9 @@ pub(super) fn is_open(world: &World, account: &str) -> bool {
 }
 
 /// The user has objected to a new app.
-async fn realm(level: FeatureLevel, account: &str) -> Api {
+async fn realm(account: &str) -> Api {
     let api = Api::new();
-    for from in (1..level.number()).map(FeatureLevel::from) {
-        api.consensus
-            .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
-            .unwrap();
-    }
+
     take_methods(&api.world, 1);
     add_app(&api.world, account).await;
     object(&api.world, account).await;
@@ -58,37 +51,32 @@ async fn methods(api: &Api, verb: &str, name: &str) -> Answer {
 
 #[tokio::test]
 async fn the_api_clears_the_objection_of_an_administrator() {
-    for level in LEVELS {
-        let api = realm(level, "root").await;
-        assert_eq!(methods(&api, "list", "root").await.turn()["credentials"][0]["is_suspended"], true);
-        let cleared = methods(&api, "clear", "root").await.turn();
-        assert_eq!(cleared["credentials"][0]["kind"], "app");
-        assert!(cleared["credentials"][0]["is_suspended"].is_null());
-        methods(&api, "clear", "root").await.problem(404, "PQ-NOT-FOUND");
-    }
+    let api = realm("root").await;
+    assert_eq!(methods(&api, "list", "root").await.turn()["credentials"][0]["is_suspended"], true);
+    let cleared = methods(&api, "clear", "root").await.turn();
+    assert_eq!(cleared["credentials"][0]["kind"], "app");
+    assert!(cleared["credentials"][0]["is_suspended"].is_null());
+    methods(&api, "clear", "root").await.problem(404, "PQ-NOT-FOUND");
 }
 
 #[tokio::test]
 async fn an_administrator_removes_a_suspended_method_and_clears_the_objection() {
-    for level in LEVELS {
-        let api = realm(level, "alice").await;
-        let listed = methods(&api, "list", "alice").await.turn();
-        let id = listed["credentials"][0]["id"].as_str().unwrap();
-        let mut root = administrator(&api.world).await;
-        root.get("/admin/users").await;
-        assert!(root.submit("/admin/users", &[("name", "alice")]).await.html.contains(id));
-        let page =
-            root.submit("/admin/users/remove-suspended", &[("name", "alice"), ("credential", id)]).await;
-        assert!(page.html.contains(CLEAR) && page.html.contains("was removed."), "{}", page.html);
-        assert_eq!(api.consensus.state().all_credentials().count(), 0);
-        assert!(root.submit(CLEAR, &[("name", "alice")]).await.html.contains("The report is cleared."));
-        assert!(!is_open(&api.world, "alice"));
-    }
+    let api = realm("alice").await;
+    let listed = methods(&api, "list", "alice").await.turn();
+    let id = listed["credentials"][0]["id"].as_str().unwrap();
+    let mut root = administrator(&api.world).await;
+    root.get("/admin/users").await;
+    assert!(root.submit("/admin/users", &[("name", "alice")]).await.html.contains(id));
+    let page = root.submit("/admin/users/remove-suspended", &[("name", "alice"), ("credential", id)]).await;
+    assert!(page.html.contains(CLEAR) && page.html.contains("was removed."), "{}", page.html);
+    assert_eq!(api.consensus.state().all_credentials().count(), 0);
+    assert!(root.submit(CLEAR, &[("name", "alice")]).await.html.contains("The report is cleared."));
+    assert!(!is_open(&api.world, "alice"));
 }
 
 #[tokio::test]
 async fn an_administrator_cannot_clear_their_own_objection() {
-    let world = World::raised();
+    let world = World::new();
     object(&world, "root").await;
     let mut root = administrator(&world).await;
     root.get("/admin/users").await;
@@ -105,22 +93,20 @@ async fn has_notice(world: &World, code: FindingCode) -> bool {
 
 #[tokio::test]
 async fn dashboard_and_notice_show_an_objection_until_it_is_cleared() {
-    for level in LEVELS {
-        let api = realm(level, "alice").await;
-        let mut root = administrator(&api.world).await;
-        assert!(has_notice(&api.world, FindingCode::OpenObjection).await);
-        let page = root.get("/admin/").await.html;
-        assert!(page.contains("alice</bdi>"), "{page}");
-        assert_eq!(page.matches("This was not me").count(), 1, "{page}");
-        methods(&api, "clear", "alice").await.turn();
-        assert!(!root.get("/admin/").await.html.contains("Open objections"));
-        assert!(!has_notice(&api.world, FindingCode::OpenObjection).await);
-    }
+    let api = realm("alice").await;
+    let mut root = administrator(&api.world).await;
+    assert!(has_notice(&api.world, FindingCode::OpenObjection).await);
+    let page = root.get("/admin/").await.html;
+    assert!(page.contains("alice</bdi>"), "{page}");
+    assert_eq!(page.matches("This was not me").count(), 1, "{page}");
+    methods(&api, "clear", "alice").await.turn();
+    assert!(!root.get("/admin/").await.html.contains("Open objections"));
+    assert!(!has_notice(&api.world, FindingCode::OpenObjection).await);
 }
 
 #[tokio::test]
 async fn the_dashboard_shows_an_objection_that_only_alerts_for_a_week() {
-    let world = World::raised();
+    let world = World::new();
     let (event, alice) = (AuditEvent::Objected { until: Timestamp(0) }, subject(&world, "alice"));
     world
         .ports()
@@ -147,7 +133,7 @@ async fn only_roles_that_read_the_audit_see_who_has_objected() {
 
 #[tokio::test]
 async fn a_policy_whose_only_approvers_lack_a_strong_method_gets_a_notice() {
-    let world = World::raised();
+    let world = World::new();
     edit_policy(&world, |policy| {
         policy.helpdesk = by_factors();
         policy.helpdesk.another_way = true;

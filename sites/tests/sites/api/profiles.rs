@@ -342,7 +342,8 @@ async fn one_record_tells_of_everyone_whose_profile_a_step_changes() {
     let state = api.consensus.state();
     for person in people {
         let response: Vec<_> = state.audit_of(person).map(|record| record.event.clone()).collect();
-        assert_eq!(response, [ProfileTask::Unregister, ProfileTask::Import].map(taken));
+        let removed = AuditEvent::Unregistered(passquorum_domain::state::ticket::TicketResult::Done);
+        assert_eq!(response, [removed, taken(ProfileTask::Unregister), taken(ProfileTask::Import)]);
     }
 }
 
@@ -438,7 +439,6 @@ async fn damaged_answers_are_refused_and_doubtful_ones_get_a_warning() {
 #[tokio::test]
 async fn an_import_warns_while_the_policy_asks_no_questions() {
     let api = Api::new();
-    api.world.raise();
     let mut numbers = 900..;
     edit_policy(&api.world, |policy| {
         policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));

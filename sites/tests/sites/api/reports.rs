@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 #[tokio::test]
 async fn every_report_can_be_read_filtered_by_names_and_saved_and_each_reading_is_audited() {
     let api = Api::new();
-    api.world.raise();
     register(&api.world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let run = async |body: Value| api.call("POST", "/api/v1/reports/run", &[], body.to_string()).await;
     let table = async |body| serde_json::from_slice::<Value>(&run(body).await.body).unwrap();
@@ -51,7 +50,6 @@ async fn a_program_invites_one_user_now() {
         let body = json!({ "report": report, "name": name });
         api.call("POST", "/api/v1/reports/remind", &[], body.to_string()).await
     };
-    remind("must-register", "alice").await.problem(409, "PQ-UPGRADE-UNFINISHED");
     enable_email(&api.world, NoticeRecipients::default());
     remind("audit", "alice").await.problem(400, "PQ-BAD-INPUT");
     remind("must-register", "nobody-at-all").await.problem(400, "PQ-BAD-INPUT");
@@ -66,7 +64,6 @@ async fn a_program_invites_one_user_now() {
 #[tokio::test]
 async fn a_user_who_has_just_registered_leaves_the_report() {
     let api = Api::new();
-    api.world.raise();
     let is_listed = async || {
         let body = json!({ "report": "must-register" }).to_string();
         let response = api.call("POST", "/api/v1/reports/run", &[], body).await;

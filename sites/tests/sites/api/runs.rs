@@ -108,7 +108,6 @@ async fn a_program_reads_the_result_of_each_connected_system_and_tries_a_failed_
 #[tokio::test]
 async fn a_password_is_reset_by_questions_with_each_step_on_another_node() {
     let mut portal = Program::of(registered().await);
-    portal.world().raise();
     let other: Router = portal.world().node("n2");
     let turn = portal.begin("forgot-password", "EXAMPLE\\Alice").await.turn();
     assert_eq!(turn["step"]["kind"], "AuthenticateWithQuestions");
@@ -200,8 +199,7 @@ async fn a_step_that_acted_is_not_taken_again_from_any_earlier_state() {
     portal.run = choosing;
     portal.take(&evil).await.problem(409, "PQ-TICKET-USED");
     portal.run = answering;
-    portal.take(&ANSWERS).await.turn();
-    portal.take(&evil).await.problem(409, "PQ-TICKET-USED");
+    portal.take(&ANSWERS).await.problem(410, "PQ-SESSION-EXPIRED");
     assert_eq!(portal.world().directory.user("alice").password, "Correct-Horse-7");
 }
 

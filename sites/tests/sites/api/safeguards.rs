@@ -21,7 +21,6 @@ impl Api {
 #[tokio::test]
 async fn dry_runs_and_refused_requests_change_nothing() {
     let api = Api::new();
-    api.world.raise();
     let review = api.turn_on_safeguards(json!({ "dry_run": true, "administrator": "root" })).await.json();
     assert_eq!(review["lost_resets"]["incomplete"], false);
     assert_eq!(review.get("passcode"), None);
@@ -41,7 +40,6 @@ async fn dry_runs_and_refused_requests_change_nothing() {
 #[tokio::test]
 async fn staff_need_a_second_factor_only_once_an_administrator_is_named() {
     let api = Api::new();
-    api.world.raise();
     assert_eq!(api.turn_on_safeguards(json!({})).await.status, 200);
     assert!(api.staff_settings().second_factor_roles.is_empty());
     let result = api.turn_on_safeguards(json!({ "administrator": "root" })).await.json();
@@ -55,7 +53,6 @@ async fn staff_need_a_second_factor_only_once_an_administrator_is_named() {
 #[tokio::test]
 async fn only_new_tokens_get_the_maximum_lifetime() {
     let api = Api::new();
-    api.world.raise();
     assert_eq!(api.staff_settings().token_lifetime(None), Ok(None));
     api.turn_on_safeguards(json!({ "only": ["token-lifetime"] })).await;
     assert_eq!(api.staff_settings().token_lifetime(None), Ok(Some(Span::days(90))));

@@ -147,7 +147,6 @@ async fn a_dry_run_has_the_plan_of_the_save() {
         (everyone(json!({ "safeguards": { "registration_until": "1999-01-01" } })), "in the past"),
     ] {
         let api = Api::new();
-        api.world.raise();
         api.consensus
             .configure(ConfigChange::SetAdministrators(serde_json::from_value(groups.clone()).unwrap()));
         let planned = api.patch_config("?dry_run=true", &patch).await.json();
@@ -186,7 +185,6 @@ async fn an_unreadable_document_is_refused_with_its_field() {
 #[tokio::test]
 async fn pasted_links_and_lists_are_stored_in_their_plain_form() {
     let api = Api::new();
-    api.world.raise();
     let general = json!({ "looks": { "help": "https://x/a b" }, "monitors": ["10.1.0.0/16, 10.2.0.0/16"] });
     assert_eq!(api.patch_config("", &json!({ "general": general })).await.status, 200);
     let config = api.call("GET", "/api/v1/config", &[], "").await.json();

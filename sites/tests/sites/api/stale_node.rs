@@ -38,7 +38,7 @@ async fn a_revoked_token_writes_no_label_at_a_lagging_node() {
 #[tokio::test]
 async fn an_ended_session_reads_nothing_at_a_stale_node() {
     for (site, name, path) in [("admin", "root", "/admin/audit"), ("helpdesk", "hilda", "/helpdesk/")] {
-        let world = World::raised();
+        let world = World::new();
         let mut browser = Browser::new(world.node("n1"));
         sign_in(&mut browser, site, name, &world.directory.user(name).password).await;
         browser.get(path).await;

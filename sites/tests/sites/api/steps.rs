@@ -139,7 +139,7 @@ fn own_form() -> CustomActivity {
 
 /// A realm that sends codes and has every kind of rule, with these steps in *Forgot my password*.
 async fn world(steps: Vec<Activity>) -> World {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let bound = Some(2);
@@ -229,7 +229,7 @@ async fn each_step_response_matches_its_page() {
     assert_eq!(pair.take(&new).await["end"]["outcome"], "done");
 
     // Only browsers get a page before this step.
-    let change = Program::of(World::raised()).begin("change-password", "alice").await.turn();
+    let change = Program::of(World::new()).begin("change-password", "alice").await.turn();
     assert_eq!(texts(&change["step"]["fields"], &["name"]), ["current", "new", "confirm"]);
     pair.seen.insert(change["step"]["kind"].as_str().unwrap().to_owned());
     let check = [

@@ -27,9 +27,7 @@ impl Api {
 #[tokio::test]
 async fn a_use_is_noted_beside_the_request_and_every_ten_minutes_at_most() {
     let api = Api::new();
-    api.call("GET", "/api/v1/status", &[], "").await;
-    assert_eq!(api.last_used().await, None, "nodes of the release before cannot read it");
-    api.world.raise();
+    assert_eq!(api.last_used().await, None);
     api.call("GET", "/api/v1/status", &[], "").await;
     let first = api.last_used().await;
     assert!(first.is_some());
@@ -56,7 +54,6 @@ async fn the_audit_page_names_a_token() {
 #[tokio::test]
 async fn a_join_token_is_revoked_until_a_node_has_used_it() {
     let api = Api::new();
-    api.world.raise();
     let expires_at = api.consensus.state().totals().latest.plus(Span::hours(1));
     let id = JoinTokenId(Uuid::from_u128(5));
     let token =
@@ -73,7 +70,6 @@ async fn a_join_token_is_revoked_until_a_node_has_used_it() {
 #[tokio::test]
 async fn descendants_are_found_after_the_audit_window_has_moved_on() {
     let api = Api::new();
-    api.world.raise();
     crate::staff::tokens::make_chain(&api.world).await;
     let id = |number| ApiTokenId(Uuid::from_u128(number));
     api.consensus.apply(Action::RevokeApiToken(id(13))).unwrap();
@@ -89,7 +85,6 @@ async fn descendants_are_found_after_the_audit_window_has_moved_on() {
 #[tokio::test]
 async fn descendants_are_found_through_a_revoked_token_and_end_only_on_request() {
     let api = Api::new();
-    api.world.raise();
     crate::staff::tokens::make_chain(&api.world).await;
     let path = |number| format!("/api/v1/api-tokens/{}/revoke", Uuid::from_u128(number));
     for (number, body, survives) in [(13, "{}", true), (12, r#"{"with_descendants":true}"#, false)] {

@@ -11,7 +11,10 @@ async fn missing_nodes_block_finishing_the_upgrade() {
     let status = api.call("GET", "/api/v1/upgrade", &[], "").await;
     assert_eq!(status.status.as_u16(), 200);
     let status = status.json();
-    assert_eq!((&status["level"], &status["supported"]), (&json!(6), &json!(FeatureLevel::CURRENT)));
+    assert_eq!(
+        (&status["level"], &status["supported"]),
+        (&json!(FeatureLevel::FLOOR), &json!(FeatureLevel::CURRENT))
+    );
     assert_eq!(
         status["nodes"][0]["supports"],
         json!({ "answer": "known", "level": FeatureLevel::CURRENT, "version": "1.2.3" })
@@ -47,7 +50,7 @@ async fn a_drill_is_recorded() {
 }
 
 #[tokio::test]
-async fn a_node_that_joins_says_what_it_supports_in_a_header_and_else_supports_the_first_level() {
+async fn a_node_that_joins_says_what_it_supports_in_a_header_and_else_is_too_old() {
     let api = Api::new();
     let key = vec![0; 32];
     let node = json!({ "name": "n", "cluster_address": "n:1", "site_url": "https://n", "wrap_key": key });
@@ -58,9 +61,7 @@ async fn a_node_that_joins_says_what_it_supports_in_a_header_and_else_supports_t
         async move { api.call("POST", "/api/v1/join", &headers, node).await }
     };
     join(vec![]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
-    for old in ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10"] {
-        join(vec![("passquorum-supported-level", old)]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
-    }
+    join(vec![("passquorum-supported-level", "10")]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
     join(vec![("passquorum-supported-level", "x")]).await.problem(400, "PQ-BAD-INPUT");
     // The level is accepted, and the fake then refuses the unknown token.
     join(vec![("passquorum-supported-level", "11")]).await.problem(403, "PQ-TOKEN-INVALID");

@@ -40,7 +40,6 @@ impl Api {
 #[tokio::test]
 async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
     let api = Api::new();
-    api.world.raise();
     let siem = "https://siem.corp.example/in";
     let refused = api.on_top("PUT", &path(1), &body(siem, None)).await;
     assert_eq!(refused.problem(422, "PQ-INVALID-CONFIG")["problems"][0]["field"], "secret");
@@ -66,7 +65,6 @@ async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
 #[tokio::test]
 async fn the_path_of_an_address_is_for_those_who_may_change_it_and_stays_where_others_bring_it_back() {
     let api = Api::new();
-    api.world.raise();
     let address = "https://siem.corp.example/T0KEN?key=T0KEN";
     assert_eq!(api.on_top("PUT", &path(1), &body(address, Some(SECRET))).await.status, 200);
     let revision = api.consensus.state().config().unwrap().revision;
@@ -96,7 +94,6 @@ async fn the_path_of_an_address_is_for_those_who_may_change_it_and_stays_where_o
 #[tokio::test]
 async fn webhook_status_shows_backlog_and_errors_until_removal() {
     let api = Api::new();
-    api.world.raise();
     api.on_top("PUT", &path(1), &body("https://siem.corp.example", Some(SECRET))).await;
     let id = api.webhooks()[0].id;
     let from = api.consensus.state().webhook_progress(id).unwrap().position;
@@ -112,15 +109,11 @@ async fn webhook_status_shows_backlog_and_errors_until_removal() {
 }
 
 #[tokio::test]
-async fn formats_and_syslog_require_a_finished_upgrade() {
+async fn a_syslog_webhook_survives_a_replacement_and_cannot_turn_into_http() {
     let api = Api::new();
-    let mut flat = body("https://siem.corp.example", Some(SECRET));
-    flat["format"] = "flat".into();
+
     let syslog = json!({ "name": "Log", "url": "syslog+tls://log", "events": ["nodes"], "format": "cef", "details": ["note"] });
-    for early in [&flat, &syslog] {
-        api.on_top("PUT", &path(1), early).await.problem(409, "PQ-UPGRADE-UNFINISHED");
-    }
-    api.world.raise();
+
     assert_eq!(api.on_top("PUT", &path(1), &syslog).await.status, 200);
     let stored = api.webhooks();
     let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
@@ -164,7 +157,6 @@ async fn the_flat_audit_says_what_a_ticket_was_for_and_gives_no_token_the_note()
 #[tokio::test]
 async fn a_credential_is_in_no_answer_and_does_not_follow_a_webhook_to_another_server() {
     let api = Api::new();
-    api.world.raise();
     let mut siem = body("https://siem.corp.example/in", Some(SECRET));
     siem["credential"] = "Splunk T0KEN".into();
     assert_eq!(api.on_top("PUT", &path(1), &siem).await.status, 200);

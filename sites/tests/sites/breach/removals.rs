@@ -4,11 +4,10 @@ use super::*;
 use crate::browser::STEP;
 use crate::daily_tasks::send_all;
 use crate::helpdesk_tasks::by_method::at_methods;
-use crate::notify::{configure_email, queued_emails};
+use crate::notify::{enable_email, queued_emails};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::daily_task::TaskAdvance;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_sites_engine::profiles::profile_tasks::{
     self, ProgressListener, RemovalSelection, TaskContext,
 };
@@ -28,7 +27,7 @@ async fn enrol(world: &World, count: usize) -> Vec<String> {
         world.consensus.apply(action).unwrap();
         addresses.push(format!("{name}@corp.example"));
     }
-    configure_email(world, NoticeRecipients::default());
+    enable_email(world, NoticeRecipients::default());
     world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
     addresses
 }
@@ -50,23 +49,13 @@ async fn assert_paced_delivery(world: &World, expected: &[String]) {
     assert_eq!(sent, expected);
 }
 
-fn raise_to(world: &World, level: FeatureLevel) {
-    while world.consensus.state().level() < level {
-        let from = world.consensus.state().level();
-        world
-            .consensus
-            .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
-            .unwrap();
-    }
-}
-
 async fn needs_passcode(world: &World, account: &str) -> bool {
     at_methods(world, account).await.get(STEP).await.html.contains("You have no method that can confirm")
 }
 
 #[tokio::test]
 async fn a_bulk_removal_emails_each_affected_user_once() {
-    let world = World::raised();
+    let world = World::new();
     let expected = enrol(&world, TaskAdvance::OUTBOX_QUOTA + 20).await;
     request(&mut administrator(&world).await, &[STAFF, REMOVE]).await;
     world.directory.set_controller(Controller::Down);
@@ -79,7 +68,7 @@ async fn a_bulk_removal_emails_each_affected_user_once() {
 
 #[tokio::test]
 async fn unregistering_emails_each_affected_user_once() {
-    let world = World::raised();
+    let world = World::new();
     let expected = enrol(&world, TaskAdvance::OUTBOX_QUOTA + 20).await;
     let context = TaskContext { ports: Arc::new(world.ports()), actor: Actor::Realm, dry_run: false };
     let connection = world.consensus.state().config().unwrap().connections.first().unwrap().clone();
@@ -93,21 +82,18 @@ async fn unregistering_emails_each_affected_user_once() {
 }
 
 #[tokio::test]
-async fn a_removal_at_level_eight_is_emailed_and_remembered() {
+async fn a_removal_is_emailed_and_remembered() {
     let world = World::new();
-    raise_to(&world, FeatureLevel::EIGHTH);
     let expected = enrol(&world, 2).await;
     request(&mut administrator(&world).await, &[STAFF, REMOVE]).await;
     work_off(&world, 1).await;
     assert_eq!(recipients(&world), expected);
     assert!(needs_passcode(&world, "alice").await);
-    raise_to(&world, FeatureLevel::NINTH);
-    assert!(needs_passcode(&world, "alice").await);
 }
 
 #[tokio::test]
 async fn a_bulk_removal_email_mentions_the_passcode() {
-    let world = World::raised();
+    let world = World::new();
     enrol(&world, 0).await;
     request(&mut administrator(&world).await, &[STAFF, REMOVE]).await;
     work_off(&world, 1).await;

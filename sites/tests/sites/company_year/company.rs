@@ -88,7 +88,6 @@ fn copy_policy(original: &ManagementPolicy, name: &str, group: &str) -> Manageme
 /// Accepts the set-up's defaults, and adds networks, a helpdesk, a mail server and invitations.
 async fn set_up_realm() -> World {
     let world = World::with(RealmConfig { connections: fakes::config().connections, ..RealmConfig::empty() });
-    world.raise();
     let (mut browser, _) = admitted(&world).await;
     let page = browser.get(SETUP_PATH).await;
     fill(&mut browser, &page, &[("groups", STAFF)]).await;
@@ -213,8 +212,7 @@ impl Company {
         if has_tokens {
             services::play(world);
         }
-        let level = world.consensus.state().level();
-        let context = PlanContext { level, now: world.clock.now(), keeps_administrator: false };
+        let context = PlanContext { now: world.clock.now(), keeps_administrator: false };
         configure(world, |config| {
             *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
             config.general.factors.staff = Default::default();

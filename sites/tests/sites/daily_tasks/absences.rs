@@ -5,7 +5,6 @@ use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ApiTokenId, KeyedHash};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::daily_tasks::{confirm_leavers, list_leavers};
@@ -19,7 +18,7 @@ fn edit_general(world: &World, edit: impl FnOnce(&mut GeneralSettings)) {
 
 /// Alice and Bob have an app, and accounts are cleared after 30 days.
 async fn world_with_apps() -> (World, [KeyedHash; 2]) {
-    let world = World::raised();
+    let world = World::new();
     take_methods(&world, 1);
     add_app(&world, "alice").await;
     add_app(&world, "bob").await;
@@ -127,7 +126,7 @@ async fn an_outage_makes_nobody_missing() {
 
 #[tokio::test]
 async fn a_large_removal_waits_for_confirmation() {
-    let world = World::raised();
+    let world = World::new();
     let names: Vec<_> = (0..11).map(|number| format!("user{number}")).collect();
     hire(&world, names.clone());
     for name in &names {
@@ -147,9 +146,8 @@ async fn a_large_removal_waits_for_confirmation() {
 }
 
 #[tokio::test]
-async fn a_leavers_token_and_its_descendant_are_marked_from_level_10() {
+async fn a_leavers_token_and_its_descendant_are_marked() {
     let world = World::new();
-    world.raise_to(FeatureLevel::NINTH);
     let mut creator = Actor::Administrator(subject(&world, "bob"));
     for name in ["laptop", "pipeline"] {
         let id = ApiTokenId(Uuid::new_v4());
@@ -164,10 +162,6 @@ async fn a_leavers_token_and_its_descendant_are_marked_from_level_10() {
         creator = Actor::ApiToken(id);
     }
     set_disabled(&world, "bob", true);
-    run_after(&world, 1).await;
-    assert_eq!(count_notices(&world, FindingCode::TokenCreatorLeft).await, 0);
-
-    world.raise();
     run_after(&world, 1).await;
     assert_eq!(count_notices(&world, FindingCode::TokenCreatorLeft).await, 2);
     let page = administrator(&world).await.get("/admin/tokens").await;

@@ -1,7 +1,7 @@
 //! The order and pace of email during a rollout, with a server that takes 30 emails a minute.
 
 use crate::fakes::World;
-use crate::notify::configure_email;
+use crate::notify::enable_email;
 use passquorum_domain::authentication::email_code::{NewEmailCode, SealedEmail};
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::{EmailClaim, EmailDeliveryError, EmailResult, NoticeRecipients, QueuedEmail};
@@ -10,7 +10,6 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{EmailId, KeyedHash, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -31,13 +30,8 @@ fn content() -> Sealed {
 
 impl Rollout {
     fn new(max_per_minute: Option<u32>, max_per_day: Option<u32>) -> Self {
-        Self::at_level(FeatureLevel::CURRENT, max_per_minute, max_per_day)
-    }
-
-    fn at_level(level: FeatureLevel, max_per_minute: Option<u32>, max_per_day: Option<u32>) -> Self {
         let world = World::new();
-        world.raise_to(level);
-        configure_email(&world, NoticeRecipients::default());
+        enable_email(&world, NoticeRecipients::default());
         let mut general = world.consensus.state().config().unwrap().general.clone();
         let settings = general.email.as_mut().unwrap();
         (settings.max_per_minute, settings.max_per_day) = (max_per_minute, max_per_day);
@@ -138,14 +132,4 @@ async fn a_deferred_code_is_dropped_when_it_is_replaced() {
     let valid = rollout.request_code(1);
     let accepted = rollout.send_after(60);
     assert_eq!([replaced, of_other_user, valid].map(|id| accepted.contains(&id)), [false, true, true]);
-}
-
-#[tokio::test]
-async fn at_level_9_a_replaced_code_stays_queued_as_on_older_nodes() {
-    let mut rollout = Rollout::at_level(FeatureLevel::NINTH, None, None);
-    rollout.send_after(0);
-    let replaced = rollout.request_code(1);
-    rollout.send_after(40);
-    rollout.request_code(1);
-    assert!(rollout.send_after(60).contains(&replaced));
 }

@@ -5,8 +5,7 @@ use crate::browser::{Browser, STEP, register, start};
 use crate::dashboard::is_ticked;
 use crate::fakes::World;
 use crate::helpdesk_tasks::by_method::{edit_policy, subject};
-use crate::helpdesk_tasks::levels::raise_to;
-use crate::notify::{configure_email, letters};
+use crate::notify::{enable_email, letters};
 use crate::staff::{administrator, save};
 use passquorum_domain::email::{EmailResult, NoticeRecipients};
 use passquorum_domain::policy::enforcement::EnforcementRules;
@@ -15,6 +14,7 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
+use passquorum_domain::state::CellKey;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::invitation::InvitationStatus;
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
@@ -71,6 +71,23 @@ fn set_period(world: &World, days: u16) {
     });
 }
 
+/// Drops the invitations, and these fields of the tasks' runs.
+fn store_as_earlier_release(world: &World, fields: &[&str]) {
+    let mut state = world.consensus.state();
+    for key in Vec::from_iter(state.cell_keys()) {
+        match key {
+            CellKey::Invitation(_) => state.remove_cell(key),
+            CellKey::Task(_) => {
+                let stored = serde_json::to_string(&state.cell(&key).unwrap()).unwrap();
+                let earlier = fields.iter().fold(stored, |cell, field| cell.replace(field, "unknown"));
+                state.restore_cell(key, serde_json::from_str(&earlier).unwrap()).unwrap();
+            }
+            _ => {}
+        }
+    }
+    world.consensus.set_state(state);
+}
+
 async fn is_too_late(world: &World) -> bool {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "register", "alice").await;
@@ -104,12 +121,10 @@ async fn an_unreachable_user_is_listed_and_invited_within_a_week_of_getting_a_ma
 #[tokio::test]
 async fn an_upgrade_holds_earlier_invitations_until_an_administrator_releases_them() {
     let world = World::new();
-    raise_to(&world, 9);
-    configure_email(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     enforce(&world, inviting(&[]));
     assert_eq!(pass_days(&world, 2).await, [1, 0]);
-    assert_eq!(world.consensus.state().invitation(subject(&world, "alice")), None);
-    raise_to(&world, 10);
+    store_as_earlier_release(&world, &["records_since", "mailbox_ignored_since"]);
     hire(&world, ["new".to_owned()]);
     assert_eq!(pass_days(&world, 2).await, [1, 0]);
     assert_eq!(status(&world, "alice"), InvitationStatus::Held);
@@ -122,8 +137,7 @@ async fn an_upgrade_holds_earlier_invitations_until_an_administrator_releases_th
 #[tokio::test]
 async fn users_who_had_only_the_work_mailbox_are_held_without_a_deadline() {
     let world = World::new();
-    raise_to(&world, 10);
-    configure_email(&world, NoticeRecipients::default());
+    enable_email(&world, NoticeRecipients::default());
     enforce(&world, inviting(&[2]));
     set_period(&world, 2);
     edit_policy(&world, |policy| {
@@ -133,9 +147,8 @@ async fn users_who_had_only_the_work_mailbox_are_held_without_a_deadline() {
     // An older program has found nobody to invite.
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     pass_days(&world, 1).await;
+    store_as_earlier_release(&world, &["mailbox_ignored_since"]);
     world.directory.edit("alice", |user| user.record.status.disabled = false);
-    assert_eq!(pass_days(&world, 2).await, [0; 2]);
-    raise_to(&world, 11);
     assert_eq!(pass_days(&world, 4).await, [0; 4]);
     assert_eq!(status(&world, "alice"), InvitationStatus::Held);
     assert!(has_notice(&world, FindingCode::InvitationsHeld).await);
@@ -250,7 +263,7 @@ async fn one_action_invites_now_and_from_then_on() {
 
 #[tokio::test]
 async fn a_period_ends_and_restarts_without_a_mail_server() {
-    let world = World::raised();
+    let world = World::new();
     set_period(&world, 1);
     pass_days(&world, 3).await;
     assert!(is_too_late(&world).await);
@@ -260,7 +273,7 @@ async fn a_period_ends_and_restarts_without_a_mail_server() {
 
 #[tokio::test]
 async fn a_fixed_deadline_has_a_notice_before_and_after_its_date() {
-    let world = World::raised();
+    let world = World::new();
     let last = Date::from_timestamp(world.clock.now().plus(Span::days(20)));
     edit_policy(&world, |policy| policy.safeguards.registration_until = Some(last));
     for is_expected in [false, true, true] {
@@ -312,7 +325,7 @@ async fn a_users_page_shows_the_invitation_and_the_deadline() {
 
 #[tokio::test]
 async fn the_plan_warns_of_a_shorter_period() {
-    let world = World::raised();
+    let world = World::new();
     set_period(&world, 30);
     let current = world.ports().current_config().await.unwrap();
     for (days, is_expected) in [(10, true), (40, false)] {
@@ -325,7 +338,7 @@ async fn the_plan_warns_of_a_shorter_period() {
 
 #[tokio::test]
 async fn a_period_does_not_restart_after_the_last_day() {
-    let world = World::raised();
+    let world = World::new();
     set_period(&world, 30);
     let last = Date::from_timestamp(world.clock.now());
     edit_policy(&world, |policy| policy.safeguards.registration_until = Some(last));

@@ -26,7 +26,7 @@ fn must_change(world: &World) -> Vec<&'static str> {
 
 #[tokio::test]
 async fn password_lifetime_depends_on_its_known_length() {
-    let world = World::raised();
+    let world = World::new();
     with_age(&world, "shadow");
     let now = world.clock.now();
     for name in ["alice", "bob", "root", "olga"] {
@@ -59,7 +59,7 @@ async fn password_lifetime_depends_on_its_known_length() {
 
 #[tokio::test]
 async fn a_user_who_cannot_change_their_password_is_not_made_to() {
-    let world = World::raised();
+    let world = World::new();
     with_age(&world, "on");
     for name in ["alice", "bob"] {
         world.directory.edit(name, |user| user.record.password_set = Some(world.clock.now()));
@@ -73,7 +73,7 @@ async fn a_user_who_cannot_change_their_password_is_not_made_to() {
 
 #[tokio::test]
 async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_would_never_end() {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients::default());
     enforce(
         &world,
@@ -110,7 +110,7 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
 
 #[tokio::test]
 async fn the_report_and_a_users_pages_know_the_policys_age() {
-    let world = World::raised();
+    let world = World::new();
     with_age(&world, "on");
     world.directory.edit("bob", |user| user.record.password_set = Some(world.clock.now()));
     let mut root = crate::staff::administrator(&world).await;
@@ -133,7 +133,7 @@ async fn the_report_and_a_users_pages_know_the_policys_age() {
 
 #[tokio::test]
 async fn a_password_that_is_too_young_for_the_domain_gets_the_time_of_the_next_change() {
-    let world = World::raised();
+    let world = World::new();
     *world.directory.minimum_age.lock().unwrap() = Some(DAY);
     world.directory.edit("bob", |user| user.record.password_set = Some(world.clock.now()));
     for is_young in [true, false] {

@@ -79,15 +79,12 @@ async fn a_run_without_emails_counts_the_accounts_that_are_too_new() {
 
 #[tokio::test]
 async fn a_refusal_names_what_is_missing() {
-    for (world, cause) in
-        [(World::new(), "needs feature level 9"), (World::raised(), "There is no mail server")]
-    {
-        let mut root = administrator(&world).await;
-        let url = "/admin/reports/show?report=must-register";
-        root.get(url).await;
-        let page = root.post("/admin/reports/remind", &[("url", url)]).await.html;
-        assert!(page.contains(cause), "{page}");
-    }
+    let world = World::new();
+    let mut root = administrator(&world).await;
+    let url = "/admin/reports/show?report=must-register";
+    root.get(url).await;
+    let page = root.post("/admin/reports/remind", &[("url", url)]).await.html;
+    assert!(page.contains("There is no mail server"), "{page}");
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use super::{PARENT, USERS, dn, laptop_number};
 use crate::browser::register;
 use crate::daily_tasks::{hire, leader};
 use crate::fakes::{CONNECTION, FakeDirectory, FakeUser, SECOND, World};
-use crate::notify::configure_email;
+use crate::notify::enable_email;
 use crate::offline::enrol;
 use crate::roles::OTHER;
 use passquorum_domain::config::connected_systems::{
@@ -140,7 +140,7 @@ impl Reference {
             world.directory.edit(account, |user| self.prepare_user(world, user));
         }
         if self.is_for_reminders() {
-            configure_email(world, NoticeRecipients::default());
+            enable_email(world, NoticeRecipients::default());
         }
         if self == Self::OfflineComputers {
             world.consensus.mirror(true);

@@ -42,7 +42,7 @@ fn two_connections(world: &World, base: &str) -> RealmConfig {
 
 #[tokio::test]
 async fn attempts_left_in_two_directories_do_not_reveal_a_user() {
-    let world = World::raised();
+    let world = World::new();
     world.consensus.configure(ConfigChange::Replace(Box::new(two_connections(&world, "DC=other,DC=com"))));
     for account in ["alice", "zelda", "yuri", "xavier"] {
         for (spelling, left) in [
@@ -100,7 +100,7 @@ fn lookalike_aliases_are_refused_unless_stored_and_then_stay_apart() {
 
 #[tokio::test]
 async fn extra_blanks_share_the_counter_of_real_and_unknown_names() {
-    let world = World::raised();
+    let world = World::new();
     world.consensus.configure(ConfigChange::Replace(Box::new(two_connections(&world, "DC=other,DC=com"))));
     world.directory.edit("alice", |user| user.record.account = "alice lee".into());
     for account in ["alice", "zelda"] {

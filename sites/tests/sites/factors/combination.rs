@@ -9,9 +9,6 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::Revision;
 
 const ANOTHER: &str = "methods-another-lead";
 const TOO_FEW: &str = "You have not registered enough methods";
@@ -34,7 +31,7 @@ fn all() -> AuthenticationMethods {
 
 /// A realm in which Alice, Bob and the administrator have questions.
 async fn world(methods: AuthenticationMethods) -> World {
-    let world = World::raised();
+    let world = World::new();
     let model = registering();
     for (name, password) in
         [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret"), ("root", "Rita-0ld-Secret")]
@@ -176,11 +173,4 @@ fn a_policy_cannot_need_more_than_it_offers_nor_offer_what_is_not_set_up() {
     let mut methods = all();
     methods.offered.push(AuthenticationMethod::Factor(Factor::Radius));
     assert!(problem(methods).starts_with("radius is not set up"));
-
-    let mut plain = all();
-    plain.offered.retain(|method| method.factor().is_none());
-    let level = |methods| Action::change_config(Revision(1), change(methods)).required_level();
-    assert_eq!(level(plain.clone()), FeatureLevel::START);
-    assert_eq!(level(AuthenticationMethods { needs: TWO, ..plain }), FeatureLevel::SEVENTH);
-    assert_eq!(level(all()), FeatureLevel::SEVENTH);
 }

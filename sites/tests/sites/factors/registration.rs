@@ -162,7 +162,7 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
 
 #[tokio::test]
 async fn a_private_address_is_confirmed_and_shown_without_leaving_the_overview() {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
     let methods = RegisterMethods {
         offered: [RegistrableMethod::PrivateAddress].into(),

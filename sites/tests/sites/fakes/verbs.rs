@@ -80,7 +80,7 @@ impl UpgradeAdmin for Verbs {
         };
         let own = LevelSupport::Known { level: FeatureLevel::CURRENT, version: "1.2.3".into() };
         let nodes = vec![node(1, own), node(2, LevelSupport::Silent)];
-        Ok(UpgradeStatus { level: FeatureLevel::SIXTH, supported: FeatureLevel::CURRENT, nodes })
+        Ok(UpgradeStatus { level: FeatureLevel::FLOOR, supported: FeatureLevel::CURRENT, nodes })
     }
 
     async fn finalise_upgrade(&self, _: Actor) -> Result<FeatureLevel, MembershipError> {
@@ -95,9 +95,9 @@ impl NodeAdmission for Verbs {
         request: JoinRequest,
         supported_level: FeatureLevel,
     ) -> Result<JoinGrant, AdmissionError> {
-        if request.token == "late" && supported_level < FeatureLevel::CURRENT {
+        if request.token == "late" && supported_level < FeatureLevel::FLOOR {
             return Err(AdmissionError::ProgramTooOld {
-                level: FeatureLevel::CURRENT,
+                level: FeatureLevel::FLOOR,
                 supports: supported_level,
             });
         }

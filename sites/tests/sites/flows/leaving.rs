@@ -51,7 +51,7 @@ async fn abandoned_task_ends_on_every_site_and_node() {
         [("/self-service/?cancel", "/self-service/"), ("/logon/", "/logon/"), ("/PMUser/", "/logon-old/")]
     {
         for through_the_perimeter in [false, true] {
-            let world = world(World::raised()).await;
+            let world = world(World::new()).await;
             let inside = world.node("n1");
             let node = if through_the_perimeter { world.dmz_router(Wire::to(&world)) } else { inside };
             let mut browser = proved(node, entry_point).await;
@@ -69,7 +69,7 @@ async fn abandoned_task_ends_on_every_site_and_node() {
 
 #[tokio::test]
 async fn a_profile_that_was_left_open_is_closed_too() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "manage-profile", "alice").await;
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
@@ -82,7 +82,7 @@ async fn a_profile_that_was_left_open_is_closed_too() {
 
 #[tokio::test]
 async fn leaving_an_unauthenticated_task_needs_no_command() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
     let mut copy = browser.clone();
@@ -99,7 +99,7 @@ async fn leaving_an_unauthenticated_task_needs_no_command() {
 
 #[tokio::test]
 async fn idle_page_expires_soon() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     world.clock.forward(Span::minutes(4));
     let page = browser.post(STEP, &[("new", "short"), ("confirm", "short")]).await;
@@ -120,20 +120,8 @@ async fn idle_page_expires_soon() {
 }
 
 #[tokio::test]
-async fn before_the_upgrade_is_finished_a_copy_is_good_until_it_was_left_alone() {
-    let world = world(World::new()).await;
-    let mut browser = proved(world.dmz_router(Wire::to(&world)), "/self-service/").await;
-    let mut copy = browser.clone();
-    browser.get("/self-service/?cancel").await;
-    is_over(&mut browser, STEP, ENDED).await;
-    assert_eq!(copy.get(STEP).await.heading(), PASSED);
-    world.clock.forward(Span::minutes(5));
-    is_over(&mut copy, STEP, LEFT_ALONE).await;
-}
-
-#[tokio::test]
 async fn a_page_that_a_browser_asks_for_ahead_of_need_ends_nothing() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     for (name, value) in [("sec-purpose", "prefetch;prerender"), ("purpose", "prefetch")] {
         let request = browser.request("GET", "/self-service/?cancel").header(name, value);
@@ -145,7 +133,7 @@ async fn a_page_that_a_browser_asks_for_ahead_of_need_ends_nothing() {
 
 #[tokio::test]
 async fn the_start_page_comes_and_takes_the_task_away_where_nothing_can_be_committed() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     world.consensus.set_quorum(Quorum::Lost);
     assert_eq!(browser.get("/self-service/?cancel").await.status, StatusCode::OK);
@@ -155,7 +143,7 @@ async fn the_start_page_comes_and_takes_the_task_away_where_nothing_can_be_commi
 
 #[tokio::test]
 async fn a_second_tab_ends_a_task_only_by_starting_another() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     for path in ["/", "/self-service/start/register", "/self-service/?cancel&task=replaced"] {
         browser.get(path).await;
@@ -168,7 +156,7 @@ async fn a_second_tab_ends_a_task_only_by_starting_another() {
 
 #[tokio::test]
 async fn a_user_gets_more_time_until_the_session_timeout() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.dmz_router(Wire::to(&world)), "/self-service/").await;
     for (minutes, can_extend) in [(5, true), (5, true), (3, false)] {
         world.clock.forward(Span::minutes(4));
@@ -185,7 +173,7 @@ async fn a_user_gets_more_time_until_the_session_timeout() {
 
 #[tokio::test]
 async fn the_logo_and_an_error_page_lead_out_of_a_task_only_by_ending_it() {
-    let world = world(World::raised()).await;
+    let world = world(World::new()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     assert!(!browser.get("/self-service/").await.html.contains("?cancel"));
     for quorum in [Quorum::Whole, Quorum::Lost] {

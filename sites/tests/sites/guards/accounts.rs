@@ -42,7 +42,7 @@ async fn only_the_name_page_takes_the_one_enabled_and_served_namesake() {
 #[tokio::test]
 async fn a_pso_limits_attempts_only_if_it_reaches_a_served_user_or_staff() {
     for (assigned, expected) in [("olga", 3), ("bob", 1), ("hilda", 1)] {
-        let world = World::raised();
+        let world = World::new();
         let mut general = config().general;
         general.attempts = AttemptSettings::RECOMMENDED;
         world.consensus.configure(ConfigChange::SetGeneral(general));

@@ -18,7 +18,6 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::known_objects::{KnownObject, TrackingChange};
 use passquorum_domain::types::document::JsonDocument;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
 use passquorum_rules::rule::{LengthRule, Rule};
 use passquorum_sites_engine::configuration::editing::{
@@ -31,7 +30,6 @@ use passquorum_sites_engine::profiles::user_count;
 
 async fn tracked_realm() -> World {
     let world = realm();
-    world.raise_to(FeatureLevel::TENTH);
     tracking::refresh(&world.ports()).await;
     world
 }

@@ -1,6 +1,6 @@
 //! Every kind of grant against every event, for each person involved and at each entrance. Only a loss of trust ends a grant.
 //!
-//! A failure lists all wrong cells of this matrix. It runs only at the newest feature level.
+//! A failure lists all wrong cells of this matrix.
 
 mod erasure;
 mod events;
@@ -9,14 +9,11 @@ mod scene;
 mod sessions;
 mod tokens;
 
-use crate::helpdesk_tasks::by_method::subject;
 use crate::size::sample;
 use events::Event;
 use passquorum_domain::authentication::grant::GrantKind;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use rows::{Approver, Entrance, Issuer, Row};
-use scene::{Person, Scene};
-use serde_json::json;
+use scene::Scene;
 use sessions::StaffEntrance::{Admin, Helpdesk, HelpdeskApi};
 use tokens::TokenUse;
 
@@ -53,7 +50,7 @@ fn rows_of(kind: GrantKind) -> Vec<Row> {
 
 /// Plays the cells of these events, and reports all wrong ones together.
 async fn check(events: &[Event], mut is_sampled: impl FnMut() -> bool) {
-    let mut scene = Scene::new(FeatureLevel::CURRENT).await;
+    let mut scene = Scene::new().await;
     let before_grant = scene.snapshot();
     let mut total = 0;
     let mut wrong = Vec::new();
@@ -89,20 +86,4 @@ async fn a_loss_of_trust_ends_every_grant_that_rests_on_it() {
 #[tokio::test]
 async fn a_harmless_event_ends_no_grant() {
     check(&Event::HARMLESS, sample(7)).await;
-}
-
-#[tokio::test]
-async fn a_stored_basis_has_nothing_new_below_level_11() {
-    for (level, is_new) in [(FeatureLevel::TENTH, false), (FeatureLevel::ELEVENTH, true)] {
-        let scene = Scene::new(level).await;
-        let user = subject(&scene.world, Person::User.account());
-        for (row, field) in [
-            (Row::Passcode(Issuer::Operator, Entrance::Voter), "password"),
-            (Row::ByToken(TokenUse::Passcode), "token_root"),
-        ] {
-            row.grant(&scene).await;
-            let basis = json!(scene.world.consensus.state().basis_of(GrantKind::Passcode, user));
-            assert_eq!(basis.to_string().contains(field), is_new, "{basis}");
-        }
-    }
 }

@@ -10,7 +10,7 @@ use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Alice is in a protected group of OTHER, and Bob in its group of administrators.
 fn two_domains() -> World {
-    let world = World::raised();
+    let world = World::new();
     identity::connect(&world, SECOND, "OTHER", "DC=other");
     let admins = DistinguishedName::parse("CN=Admins,DC=other").unwrap();
     identity::configure(&world, |config| {

@@ -18,7 +18,6 @@ use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
@@ -100,19 +99,17 @@ fn add_namesakes(config: &mut RealmConfig) {
 }
 
 fn audit(config: &RealmConfig, id: PolicyId) -> PolicyAudit {
-    AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).audit(config.policy(id).unwrap())
+    AttackPathAnalysis::new(config, NOW).audit(config.policy(id).unwrap())
 }
 
 /// The way into an account of Everyone that needs only this asset.
 fn way_with(config: &RealmConfig, account: AccountKind, asset: AttackAsset) -> Option<AttackPath> {
-    let paths = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW)
-        .paths(config.policy(POLICY).unwrap(), account);
+    let paths = AttackPathAnalysis::new(config, NOW).paths(config.policy(POLICY).unwrap(), account);
     paths.into_iter().find(|path| path.needs.iter().eq([&asset]))
 }
 
 fn is_enough(config: &RealmConfig, account: AccountKind, assets: &[AttackAsset]) -> bool {
-    let paths =
-        AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).paths(&config.policies[0], account);
+    let paths = AttackPathAnalysis::new(config, NOW).paths(&config.policies[0], account);
     paths.iter().any(|path| path.needs.iter().all(|asset| assets.contains(asset)))
 }
 
@@ -129,7 +126,7 @@ fn serves_staff(config: &RealmConfig, id: PolicyId) -> bool {
 
 fn warnings(current: &RealmConfig, next: &RealmConfig) -> String {
     let mut warnings = MergedWarnings::default();
-    review::add_new_paths(&mut warnings, current, next, FeatureLevel::CURRENT, NOW);
+    review::add_new_paths(&mut warnings, current, next, NOW);
     warnings.into_sentences().join("\n")
 }
 
@@ -184,15 +181,11 @@ fn answers_remain_for_users_who_lack_the_listed_outside_factor() {
 }
 
 #[test]
-fn removed_methods_reopen_registration_only_below_level_9() {
+fn removed_methods_do_not_reopen_registration() {
     let mut config = config_with(PolicyPreset::Standard);
     config.policies[0].helpdesk.tasks = [HelpdeskTask::RemoveMethod].into();
-    let is_open = |level| {
-        let paths = AttackPathAnalysis::new(&config, level, NOW).paths(&config.policies[0], USER);
-        paths.iter().any(|path| path.needs.iter().eq(&[AttackAsset::Password, AttackAsset::Operator]))
-    };
-    assert!(is_open(FeatureLevel::EIGHTH));
-    assert!(!is_open(FeatureLevel::NINTH));
+    let paths = AttackPathAnalysis::new(&config, NOW).paths(&config.policies[0], USER);
+    assert!(!paths.iter().any(|path| path.needs.iter().eq(&[AttackAsset::Password, AttackAsset::Operator])));
 }
 
 #[test]
@@ -240,7 +233,7 @@ fn a_script_turns_no_way_into_unknown() {
     let mut config = config_with(PolicyPreset::Standard);
     protect_staff(&mut config);
     let rating = |config: &RealmConfig| {
-        let table = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).table(&config.policies[0]);
+        let table = AttackPathAnalysis::new(config, NOW).table(&config.policies[0]);
         table
             .rows
             .iter()

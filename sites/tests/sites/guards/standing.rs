@@ -157,12 +157,11 @@ async fn saving_a_groups_claim_warns_of_unknown_staff() {
         "groups": [{ "value": "admins", "connection": CONNECTION, "group": group("PQ Admins").group }],
     }))
     .unwrap();
-    for (world, expected) in [(World::new(), "does not remember"), (realm(), "not recognised")] {
-        let mut next = config(&world);
-        next.general.factors.issuers.push(issuer.clone());
-        assert!(plans::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected));
-        assert!(!plans::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
-    }
+    let (world, expected) = (realm(), "not recognised");
+    let mut next = config(&world);
+    next.general.factors.issuers.push(issuer.clone());
+    assert!(plans::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected));
+    assert!(!plans::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
 }
 
 #[tokio::test]

@@ -41,15 +41,13 @@ fn config(world: &World) -> RealmConfig {
 
 fn audit(world: &World) -> PolicyAudit {
     let config = config(world);
-    let level = world.consensus.state().level();
-    AttackPathAnalysis::new(&config, level, world.clock.now()).audit(&config.policies[0])
+    AttackPathAnalysis::new(&config, world.clock.now()).audit(&config.policies[0])
 }
 
 /// Each row of the table, then its steps.
 fn rows(world: &World) -> Vec<String> {
     let config = config(world);
-    let level = world.consensus.state().level();
-    let table = AttackPathAnalysis::new(&config, level, world.clock.now()).table(&config.policies[0]);
+    let table = AttackPathAnalysis::new(&config, world.clock.now()).table(&config.policies[0]);
     table
         .rows
         .iter()
@@ -65,7 +63,7 @@ fn assert_row(world: &World, text: &str) {
 
 #[tokio::test]
 async fn the_policy_page_has_the_table_with_folded_steps() {
-    let world = World::raised();
+    let world = World::new();
     let path = format!("/admin/policies/{POLICY}");
     let html = crate::staff::administrator(&world).await.get(&path).await.html;
     for text in ["What closes it", "<details><summary>the answers</summary>", "full role are left out"] {
@@ -346,7 +344,7 @@ async fn the_audit_says_what_the_recommended_safeguards_achieve() {
     assert!(text.contains(TWO_PEOPLE) && text.contains(NOT_OUTSIDE), "{text}");
     assert!(!audit(&world).has_weak_path(), "{text}");
     let opens_by_device = |config: &RealmConfig| {
-        AttackPathAnalysis::new(config, world.consensus.state().level(), world.clock.now())
+        AttackPathAnalysis::new(config, world.clock.now())
             .paths(&config.policies[0], AccountKind { staff: false, has_factor: true })
             .iter()
             .any(|path| path.needs == [AttackAsset::Device].into())

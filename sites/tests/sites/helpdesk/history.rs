@@ -32,7 +32,7 @@ async fn alice(browser: &mut Browser) -> Page {
 
 #[tokio::test]
 async fn with_a_password_counter_only_the_attempts_left_are_known() {
-    let world = World::raised();
+    let world = World::new();
     crate::identity::configure(&world, |config| config.general.attempts.one_password_counter = true);
     lock_out(&world, "alice", "Alice-0ld-Secret").await;
     let page = alice(&mut operator(&world).await).await;
@@ -45,7 +45,7 @@ async fn a_password_that_the_directory_could_not_check_has_that_cause() {
         (DirectoryErrorKind::Unreachable, Some(52), RetrySafety::Safe),
         (DirectoryErrorKind::NoResponse, None, RetrySafety::Unknown),
     ] {
-        let world = World::raised();
+        let world = World::new();
         let mut operator = operator(&world).await;
         let error =
             DirectoryError { dc: "dc1".to_owned(), operation: "check password", reason, ad_code, retry };
@@ -61,21 +61,20 @@ async fn a_password_that_the_directory_could_not_check_has_that_cause() {
 
 #[tokio::test]
 async fn a_failure_keeps_the_note_of_its_attempt() {
-    for (world, has_cause) in [(World::new(), false), (World::raised(), true)] {
-        lock_out(&world, "alice", "Alice-0ld-Secret").await;
-        let state = world.consensus.state();
-        let mut records = state.audit().map(|record| state.flatten_record(record));
-        let last = records.find(|flat| flat.event == "attempt.last").unwrap();
-        let counted = audit_text::history_entry(&*world.vault, &state.flatten_record(last.opening.unwrap()));
-        let failed = audit_text::history_entry(&*world.vault, &last);
-        assert_eq!(failed.note, counted.note);
-        assert_eq!(failed.text.ends_with("; security questions, incorrect"), has_cause);
-    }
+    let world = World::new();
+    lock_out(&world, "alice", "Alice-0ld-Secret").await;
+    let state = world.consensus.state();
+    let mut records = state.audit().map(|record| state.flatten_record(record));
+    let last = records.find(|flat| flat.event == "attempt.last").unwrap();
+    let counted = audit_text::history_entry(&*world.vault, &state.flatten_record(last.opening.unwrap()));
+    let failed = audit_text::history_entry(&*world.vault, &last);
+    assert_eq!(failed.note, counted.note);
+    assert!(failed.text.ends_with("; security questions, incorrect"), "{}", failed.text);
 }
 
 #[tokio::test]
 async fn each_thing_that_happened_is_one_sentence() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     lock_out(&world, "alice", "Alice-0ld-Secret").await;
     let mut browser = operator(&world).await;
@@ -168,7 +167,7 @@ impl History for Stored {
 
 #[tokio::test]
 async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_other_users() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let ports = world.ports();
     let state = world.consensus.state();

@@ -28,7 +28,7 @@ async fn reset_alice(world: &World) -> Browser {
 
 #[tokio::test]
 async fn list_has_only_own_actions_of_the_last_day() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = reset_alice(&world).await;
     assert!(browser.get("/helpdesk/").await.html.contains("href=\"/helpdesk/my-actions\""));
@@ -48,7 +48,7 @@ async fn list_has_only_own_actions_of_the_last_day() {
 
 #[tokio::test]
 async fn list_omits_users_whom_the_operator_may_no_longer_help() {
-    let world = World::raised();
+    let world = World::new();
     let group = DistinguishedName::parse("CN=Interns,DC=example,DC=com").unwrap();
     let denied = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
     configure(&world, HelpdeskPolicy { denied, ..all() });
@@ -59,7 +59,7 @@ async fn list_omits_users_whom_the_operator_may_no_longer_help() {
 
 #[tokio::test]
 async fn list_omits_a_new_account_with_the_same_name() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = reset_alice(&world).await;
     let mut namesake = world.directory.user("alice");

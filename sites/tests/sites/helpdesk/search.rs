@@ -43,7 +43,7 @@ fn listed(page: &Page) -> Vec<&str> {
 
 #[tokio::test]
 async fn search_matches_partial_name_email_number_or_department() {
-    let world = World::raised();
+    let world = World::new();
     world.directory.edit("alice", |user| user.record.email = Some("a.ames@post.example".into()));
     for (attribute, value) in [("department", "R&D <Labs>"), ("mobile", "+49 (171) 555-0199")] {
         world.directory.details.lock().unwrap().insert(("alice".into(), attribute.into()), value.into());
@@ -69,15 +69,8 @@ async fn search_matches_partial_name_email_number_or_department() {
 }
 
 #[tokio::test]
-async fn the_list_has_forms_instead_of_links_until_the_upgrade_is_finished() {
-    let page = find(&mut operator(&World::new()).await, "ames").await;
-    assert!(page.html.contains("name=\"name\" value=\"EXAMPLE\\alice\""), "{}", page.html);
-    assert!(!page.html.contains("/helpdesk/user/"), "{}", page.html);
-}
-
-#[tokio::test]
 async fn the_slow_search_runs_on_request_and_says_when_it_did_not_finish() {
-    let world = World::raised();
+    let world = World::new();
     add(&world, 10, "Zoe James", STAFF);
     let mut browser = operator(&world).await;
     assert_eq!(listed(&find(&mut browser, "ames").await), ["Alice Ames"]);
@@ -102,7 +95,7 @@ async fn with_address_book(world: &World) -> Browser {
 
 #[tokio::test]
 async fn after_a_slow_search_the_node_finds_users_without_a_scan_of_the_directory() {
-    let world = World::raised();
+    let world = World::new();
     add(&world, 10, "Abe James", STAFF);
     add(&world, 11, "Zoë Müller", STAFF);
     add(&world, 12, "Zed Labsen", STAFF);
@@ -127,7 +120,7 @@ async fn after_a_slow_search_the_node_finds_users_without_a_scan_of_the_director
 
 #[tokio::test]
 async fn a_fast_domain_is_searched_with_its_address_book_too() {
-    let world = World::raised();
+    let world = World::new();
     // The scan of the directory does not cover this attribute.
     let attribute = ("alice".into(), "proxyAddresses".into());
     world.directory.details.lock().unwrap().insert(attribute, "d’arcy.lefèvre@post.example".into());
@@ -139,7 +132,7 @@ async fn a_fast_domain_is_searched_with_its_address_book_too() {
 
 #[tokio::test]
 async fn stale_search_cache_is_rechecked_and_reloaded() {
-    let world = World::raised();
+    let world = World::new();
     add(&world, 10, "Sam Smith", STAFF);
     let mut browser = with_address_book(&world).await;
     world.directory.edit("u10", |user| user.groups.clear());
@@ -158,7 +151,7 @@ async fn stale_search_cache_is_rechecked_and_reloaded() {
 
 #[tokio::test]
 async fn the_list_is_bounded_and_says_when_there_are_more() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = operator(&world).await;
     for number in 10..30 {
         add(&world, number, &format!("Sam Smith {number}"), STAFF);
@@ -178,7 +171,7 @@ async fn the_list_is_bounded_and_says_when_there_are_more() {
 
 #[tokio::test]
 async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
-    let world = World::raised();
+    let world = World::new();
     let branch = "CN=Branch,DC=example,DC=com";
     let branch_helpdesk = "CN=Branch Desk,DC=example,DC=com";
     let mut own = policy();
@@ -214,7 +207,7 @@ async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
 
 #[tokio::test]
 async fn denied_or_disabled_operator_finds_no_users() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = operator(&world).await;
     let mut denying = policy();
     denying.helpdesk.denied = crate::fakes::config().helpdesk;
@@ -242,7 +235,7 @@ async fn a_search_is_in_the_audit_with_its_operator() {
 
 #[tokio::test]
 async fn pasted_text_finds_its_user_and_no_other() {
-    let world = World::raised();
+    let world = World::new();
     let alice = r"CN=Ames\, Alice,DC=example,DC=com";
     world.directory.edit("alice", |user| {
         user.record.email = Some("a@post.example".into());

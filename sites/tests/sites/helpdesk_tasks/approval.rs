@@ -20,7 +20,7 @@ const REQUEST: [(&str, &str); 2] = [("reason", "Said it is <urgent>"), ("task-Re
 
 /// Olga is a second operator.
 pub(crate) fn realm(kind: ApproverKind) -> World {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, HelpdeskPolicy { another_way: true, ..by_factors() });
     edit_policy(&world, |policy| policy.safeguards.approvers = [kind].into());
     world.directory.edit("olga", |user| user.groups.push(dn("CN=PQ Helpdesk,DC=example,DC=com")));

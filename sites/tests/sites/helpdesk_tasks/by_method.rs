@@ -80,7 +80,7 @@ pub(crate) async fn add_app(world: &World, account: &str) -> totp::TotpKey {
 
 #[tokio::test]
 async fn registration_recommends_a_method_until_the_user_has_one() {
-    let world = World::raised();
+    let world = World::new();
     take_methods(&world, 1);
     reset_by_app(&world);
     let mut browser = at_methods(&world, "alice").await;
@@ -95,7 +95,7 @@ async fn registration_recommends_a_method_until_the_user_has_one() {
 
 /// A realm in which alice has an app and nothing else, and an operator.
 async fn called(helpdesk: HelpdeskPolicy) -> (World, Browser, totp::TotpKey) {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, helpdesk);
     take_methods(&world, 1);
     let key = add_app(&world, "alice").await;
@@ -237,7 +237,7 @@ async fn a_dialogue_is_for_one_caller_one_operator_one_browser_and_ten_minutes()
 #[tokio::test]
 async fn a_verification_is_valid_only_while_the_policy_allows_its_way() {
     let everything = HelpdeskPolicy { verification: Some(VERIFIED), another_way: true, ..by_factors() };
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, everything.clone());
     take_methods(&world, 1);

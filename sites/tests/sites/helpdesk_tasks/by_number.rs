@@ -3,14 +3,13 @@
 use super::by_method::{
     add_app, at_methods, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, shown, subject,
 };
-use super::levels::{LEVELS, world_at};
+use super::world_with_methods;
 use super::*;
 use crate::factors::{self, forgot};
 use passquorum_domain::authentication::call::Call;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites_engine::locale::Texts;
 
@@ -21,11 +20,7 @@ const NEW_PASSWORD: [(&str, &str); 2] = [("new", PASSWORD), ("confirm", PASSWORD
 
 /// A realm in which alice has an app.
 pub(crate) async fn realm() -> (World, TotpKey) {
-    realm_at(FeatureLevel::CURRENT.number()).await
-}
-
-async fn realm_at(level: u32) -> (World, TotpKey) {
-    let world = world_at(level, by_factors());
+    let world = world_with_methods(by_factors());
     let key = add_app(&world, "alice").await;
     reset_by_app(&world);
     edit_policy(&world, |policy| policy.safeguards.verify_by_number = true);
@@ -212,7 +207,7 @@ async fn the_caller_reads_a_start_at_which_the_passcode_works() {
 
 #[tokio::test]
 async fn a_call_opens_no_page_for_new_questions() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let mut operator = hilda(&world).await;
@@ -299,24 +294,22 @@ async fn a_verification_ends_with_the_run_a_revocation_or_the_setting() {
 
 #[tokio::test]
 async fn a_displaced_browser_can_decline_but_not_confirm() {
-    for level in LEVELS {
-        let (world, key) = realm_at(level).await;
-        let mut operator = hilda(&world).await;
-        let (number, _) = create_number(&world, &mut operator).await;
-        let mut owner = pass_method(&world, &key, &number).await;
-        assert!(!is_refused(&world, "alice", &number).await);
-        owner.clone().post(STEP, &CONFIRM).await;
-        assert!(!is_verified(&mut operator, "alice").await);
-        assert_eq!(owner.post(STEP, &[("decline-call", "on")]).await.status, StatusCode::OK);
-        assert!(is_refused(&world, "alice", &number).await);
-        assert!(find(&mut operator, "alice").await.html.contains("denied having called"));
-    }
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    let mut owner = pass_method(&world, &key, &number).await;
+    assert!(!is_refused(&world, "alice", &number).await);
+    owner.clone().post(STEP, &CONFIRM).await;
+    assert!(!is_verified(&mut operator, "alice").await);
+    assert_eq!(owner.post(STEP, &[("decline-call", "on")]).await.status, StatusCode::OK);
+    assert!(is_refused(&world, "alice", &number).await);
+    assert!(find(&mut operator, "alice").await.html.contains("denied having called"));
 }
 
 #[tokio::test]
 async fn a_number_lets_an_operator_lift_a_strangers_lock() {
-    for (level, name) in [(9, "bob"), (9, "root"), (10, "bob"), (10, "root")] {
-        let (world, _) = realm_at(level).await;
+    for name in ["bob", "root"] {
+        let (world, _) = realm().await;
         edit_policy(&world, |policy| policy.safeguards.separate_counters = true);
         let mut owner = at_methods(&world, name).await;
         let key = factors::add_app(&world, &mut owner, 0).await;
@@ -338,6 +331,6 @@ async fn a_number_lets_an_operator_lift_a_strangers_lock() {
         owner.post(STEP, &[("code", &next_code(&world, &key))]).await;
         owner.post(STEP, &CONFIRM).await;
         act(&mut operator, "/helpdesk/unlock", &named(&world, name, "2"), &[]).await;
-        assert!(passes(&next_code(&world, &key)).await, "{level} {name}");
+        assert!(passes(&next_code(&world, &key)).await, "{name}");
     }
 }

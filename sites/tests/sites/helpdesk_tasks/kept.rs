@@ -10,7 +10,7 @@ const SCHOOL: &str = "What was your first school called?";
 /// A realm that verifies callers in this way, with a registered user. If the helpdesk has its own questions, the one
 /// about the school is for the helpdesk only. Otherwise the answers to mandatory questions are kept.
 async fn verifying(from: CallerQuestions, check: CallerCheck) -> World {
-    let world = World::raised();
+    let world = World::new();
     let verification = Some(CallerVerification { from, check, ..VERIFIED });
     configure(&world, HelpdeskPolicy { verification: None, ..all() });
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();

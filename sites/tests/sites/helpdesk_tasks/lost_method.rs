@@ -5,21 +5,18 @@ use super::by_method::{
 };
 use super::*;
 use crate::notify::letters;
-use passquorum_domain::config::GeneralSettings;
-use passquorum_domain::email::{EmailTemplate, EmailText};
 use passquorum_domain::policy::helpdesk::{HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::workflow::{
     Activity, NotificationEvent, SubscribeToNotifications, WorkflowKind,
 };
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp;
 
 const REMOVE: &str = "/helpdesk/remove-method";
 
 fn realm(helpdesk: HelpdeskPolicy, notices: NoticeRecipients) -> World {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, helpdesk);
     take_methods(&world, 1);
     enable_email(&world, notices);
@@ -185,29 +182,6 @@ async fn method_emails_follow_policy_and_recipient_language() {
     act(&mut hilda(&world).await, REMOVE, &named(&world, "alice", "1"), &[("credential", &id)]).await;
     let email = letters(&world).remove(0);
     assert!(email.text.contains("entfernt") && email.text.contains("-App"), "{}", email.text);
-}
-
-#[test]
-fn removal_task_and_templates_require_a_finished_upgrade() {
-    let needs = |helpdesk| {
-        ConfigChange::PutPolicy(Box::new(ManagementPolicy { helpdesk, ..policy() })).required_level()
-    };
-    assert_eq!(needs(HelpdeskPolicy::default()), FeatureLevel::START);
-    assert_eq!(needs(all()), FeatureLevel::SEVENTH);
-    assert_eq!(
-        needs(HelpdeskPolicy { workflows: vec![replacing()], ..HelpdeskPolicy::default() }),
-        FeatureLevel::SEVENTH
-    );
-    let world = realm(all(), NoticeRecipients::default());
-    for (template, level) in
-        [(EmailTemplate::Test, FeatureLevel::START), (EmailTemplate::MethodAdded, FeatureLevel::SEVENTH)]
-    {
-        let mut general: GeneralSettings = world.consensus.state().config().unwrap().general.clone();
-        let text =
-            EmailText { template, language: "fr".parse().unwrap(), subject: "a".into(), body: "b".into() };
-        general.email.as_mut().unwrap().texts.push(text);
-        assert_eq!(ConfigChange::SetGeneral(general).required_level(), level);
-    }
 }
 
 #[tokio::test]

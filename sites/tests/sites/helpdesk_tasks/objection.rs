@@ -5,27 +5,22 @@ mod suspension;
 use super::by_method::{
     add_app, at_methods, begin, by_factors, edit_policy, is_verified, next_code, send, subject,
 };
-use super::levels::{LEVELS, world_at};
+use super::world_with_methods;
 use super::*;
-use crate::notify::{configure_email, letters};
+use crate::notify::{enable_email, letters};
 use crate::perimeter::Wire;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::{Activity, UnlockAccount, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::profiles::user_methods;
 
 const PATH: &str = "/self-service/not-me";
 const LOCKED: &str = "Self-service is locked because";
 
 fn realm(helpdesk: HelpdeskPolicy) -> World {
-    realm_at(FeatureLevel::CURRENT.number(), helpdesk)
-}
-
-fn realm_at(level: u32, helpdesk: HelpdeskPolicy) -> World {
-    let world = world_at(level, helpdesk);
-    configure_email(&world, NoticeRecipients { user: true, administrators: true });
+    let world = world_with_methods(helpdesk);
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
     edit_policy(&world, |policy| policy.safeguards.objection_link = true);
     world
 }
@@ -135,27 +130,25 @@ async fn obtain_approval(world: &World, operator: &mut Browser) {
 
 #[tokio::test]
 async fn an_objection_ends_what_was_approved_and_warns_the_next_approver() {
-    for level in LEVELS {
-        let world = realm_at(level, HelpdeskPolicy { another_way: true, ..by_factors() });
-        edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
-        let mut operator = hilda(&world).await;
-        obtain_approval(&world, &mut operator).await;
-        act(
-            &mut operator,
-            "/helpdesk/passcode",
-            &named(&world, "alice", "2"),
-            &[("length", "10"), ("hours", "1")],
-        )
-        .await;
-        assert!(has_passcode(&world) && is_verified(&mut operator, "alice").await);
-        object(&world).await;
-        assert!(!has_passcode(&world) && !is_verified(&mut operator, "alice").await, "{level}");
+    let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
+    edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+    let mut operator = hilda(&world).await;
+    obtain_approval(&world, &mut operator).await;
+    act(
+        &mut operator,
+        "/helpdesk/passcode",
+        &named(&world, "alice", "2"),
+        &[("length", "10"), ("hours", "1")],
+    )
+    .await;
+    assert!(has_passcode(&world) && is_verified(&mut operator, "alice").await);
+    object(&world).await;
+    assert!(!has_passcode(&world) && !is_verified(&mut operator, "alice").await);
 
-        let request = [("reason", "Called back on the desk phone"), ("task-AssignPasscode", "on")];
-        send(&world, &mut operator, "alice", &request).await;
-        let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;
-        assert!(page.html.contains("may be the caller"), "{level}");
-    }
+    let request = [("reason", "Called back on the desk phone"), ("task-AssignPasscode", "on")];
+    send(&world, &mut operator, "alice", &request).await;
+    let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;
+    assert!(page.html.contains("may be the caller"));
 }
 
 #[tokio::test]
@@ -207,9 +200,9 @@ fn has_passcode(world: &World) -> bool {
 }
 
 #[tokio::test]
-async fn an_administrators_removal_ends_a_verification_and_an_approval_at_level_9() {
+async fn an_administrators_removal_ends_a_verification_and_an_approval() {
     for is_approval in [false, true] {
-        let world = realm_at(9, HelpdeskPolicy { another_way: true, ..by_factors() });
+        let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
         edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
         let key = add_app(&world, "alice").await;
         let mut operator = hilda(&world).await;
@@ -231,26 +224,24 @@ async fn an_administrators_removal_ends_a_verification_and_an_approval_at_level_
 
 #[tokio::test]
 async fn rewritten_links_work() {
-    for level in LEVELS {
-        let world = realm_at(level, all());
-        add_app(&world, "alice").await;
-        let link = links(&world).remove(0);
-        let (_, code) = link.split_once('#').unwrap();
-        let (head, tail) = link.split_at(link.len() - 20);
-        let wrap = |url: &str| {
-            let encoded = url.replace('%', "%25").replace('#', "%23").replace('/', "%2F").replace('&', "%26");
-            format!("https://links.example/?url={encoded}&data=1")
-        };
-        let redirect = crate::staff::look(&mut open_page(&world).await, &format!("{PATH}%23{code}")).await;
-        assert_eq!(crate::staff::location(&redirect), format!("{PATH}#{code}"));
-        let before = world.consensus.state();
-        for rewritten in
-            [link.replace('#', "%23"), wrap(&link), wrap(&wrap(&link)), format!("<{head}\r\n {tail}>")]
-        {
-            world.consensus.set_state(before.clone());
-            assert_eq!(confirm(&world, &rewritten).await, StatusCode::OK, "{rewritten}");
-            assert!(is_locked(&world).await);
-        }
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    let link = links(&world).remove(0);
+    let (_, code) = link.split_once('#').unwrap();
+    let (head, tail) = link.split_at(link.len() - 20);
+    let wrap = |url: &str| {
+        let encoded = url.replace('%', "%25").replace('#', "%23").replace('/', "%2F").replace('&', "%26");
+        format!("https://links.example/?url={encoded}&data=1")
+    };
+    let redirect = crate::staff::look(&mut open_page(&world).await, &format!("{PATH}%23{code}")).await;
+    assert_eq!(crate::staff::location(&redirect), format!("{PATH}#{code}"));
+    let before = world.consensus.state();
+    for rewritten in
+        [link.replace('#', "%23"), wrap(&link), wrap(&wrap(&link)), format!("<{head}\r\n {tail}>")]
+    {
+        world.consensus.set_state(before.clone());
+        assert_eq!(confirm(&world, &rewritten).await, StatusCode::OK, "{rewritten}");
+        assert!(is_locked(&world).await);
     }
 }
 

@@ -4,7 +4,7 @@ use super::by_method::edit_policy;
 use super::{act, all, configure, find, hilda, named};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::fakes::World;
-use crate::notify::{configure_email, queued_emails};
+use crate::notify::{enable_email, queued_emails};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::logon_state::LogonState;
@@ -18,7 +18,7 @@ const UNCONFIRMED: &str = "could not be confirmed";
 
 #[tokio::test]
 async fn an_unlock_promises_no_logon_that_the_directory_refuses() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.locked = true);
     let mut browser = Browser::new(world.node("n1"));
@@ -41,9 +41,9 @@ async fn an_unlock_promises_no_logon_that_the_directory_refuses() {
 
 #[tokio::test]
 async fn a_remaining_lock_is_no_success_in_email_or_audit() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    configure_email(&world, NoticeRecipients { user: true, administrators: false });
+    enable_email(&world, NoticeRecipients { user: true, administrators: false });
     world.directory.edit("alice", |user| user.edit_logon_state = |state| state.status.locked = true);
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "unlock-account", "alice").await;
@@ -61,7 +61,7 @@ async fn a_remaining_lock_is_no_success_in_email_or_audit() {
 
 #[tokio::test]
 async fn the_start_page_offers_no_unlock_without_locks() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     for lacks_locks in [false, true] {
         *world.directory.lacks_locks.lock().unwrap() = lacks_locks;
@@ -87,7 +87,7 @@ async fn operators_read_no_result_that_the_directory_does_not_show() {
         ("enable", (|state| state.status.expired = true, "still cannot log on: Expired")),
     ];
     for (task, (edit, expected)) in cases {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, all());
         world.directory.edit("alice", |user| user.edit_logon_state = edit);
         let path = format!("/helpdesk/{task}");
@@ -106,7 +106,7 @@ async fn a_disabled_account_gets_no_task_that_cannot_work() {
         ("reset", (|state| state.obstacles.refuses_reset = true, "must be enabled before")),
     ];
     for (task, (edit, cause)) in cases {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, all());
         world.directory.edit("alice", |user| {
             user.record.status.disabled = true;
@@ -128,7 +128,7 @@ async fn operators_see_why_an_active_account_cannot_log_on() {
         (|state| state.obstacles.has_hour_limit = true, "only at certain hours"),
         (|state| state.obstacles.is_kerberos_only = true, "group Protected Users"),
     ];
-    let world = World::raised();
+    let world = World::new();
     let mut browser = hilda(&world).await;
     for (edit, cause) in cases {
         assert!(!find(&mut browser, "alice").await.html.contains(cause), "{cause}");
@@ -139,7 +139,7 @@ async fn operators_see_why_an_active_account_cannot_log_on() {
 
 #[tokio::test]
 async fn the_offered_tasks_follow_the_directory() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     let offers =
@@ -157,7 +157,7 @@ async fn the_offered_tasks_follow_the_directory() {
 #[tokio::test]
 async fn a_passcode_for_a_disabled_account_comes_with_a_warning() {
     for is_disabled in [false, true] {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, all());
         world.directory.edit("alice", |user| user.record.status.disabled = is_disabled);
         let fields = named(&world, "alice", "1");
@@ -169,7 +169,7 @@ async fn a_passcode_for_a_disabled_account_comes_with_a_warning() {
 #[tokio::test]
 async fn the_operator_is_told_if_a_temporary_password_cannot_be_changed_outside() {
     for (closed, is_told) in [(WorkflowKind::ManagePasswords, true), (WorkflowKind::Register, false)] {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, all());
         edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [closed].into());
         let page = act(

@@ -4,7 +4,7 @@ use super::*;
 
 /// A world in which an operator sees what a caller has to be asked.
 async fn start_verification() -> (World, Browser, Page) {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..all() });
     let mut browser = hilda(&world).await;
@@ -21,7 +21,7 @@ fn answers(page: &Page) -> Vec<(&'static str, &'static str)> {
 
 #[tokio::test]
 async fn tasks_require_verification_per_operator_and_caller() {
-    let world = World::raised();
+    let world = World::new();
     let node = world.node("n1");
     for (name, password) in [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret")] {
         register(&node, name, password).await;
@@ -141,7 +141,7 @@ async fn a_verification_is_worth_nothing_once_the_policy_asks_for_more() {
 
 #[tokio::test]
 async fn caller_without_questions_cannot_be_verified() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..all() });
     let mut browser = hilda(&world).await;
     let page = find(&mut browser, "alice").await;

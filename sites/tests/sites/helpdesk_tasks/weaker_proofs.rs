@@ -3,7 +3,7 @@
 use super::by_method::{
     add_app, at_methods, by_factors, edit_policy, is_verified, next_code, reset_by_app, send,
 };
-use super::levels::{LEVELS, world_at};
+use super::world_with_methods;
 use super::*;
 use crate::factors::{self, add_codes, forgot, press, reset};
 use crate::services::{NUMBER, play, proof};
@@ -14,8 +14,8 @@ use passquorum_domain::policy::workflow::{Factor, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
 
 /// Alice is Bob's manager.
-fn realm(level: u32) -> World {
-    let world = world_at(level, HelpdeskPolicy { another_way: true, ..by_factors() });
+fn realm() -> World {
+    let world = world_with_methods(HelpdeskPolicy { another_way: true, ..by_factors() });
     edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Manager].into());
     world.directory.details.lock().unwrap().insert(("bob".into(), "manager".into()), "alice".into());
     world
@@ -49,51 +49,47 @@ async fn may_add_app(browser: &mut Browser) -> bool {
 
 #[tokio::test]
 async fn a_manager_approves_only_with_a_method_that_is_seven_days_old() {
-    for level in LEVELS {
-        for (days, uses_new_app, expected) in [(6, false, false), (7, false, true), (7, true, false)] {
-            let world = realm(level);
-            let mut key = add_app(&world, "alice").await;
-            reset_by_app(&world);
-            world.clock.forward(Span::days(days));
-            if uses_new_app {
-                let mut browser = at_methods(&world, "alice").await;
-                press(&mut browser, "confirm-app").await;
-                browser.post(STEP, &[("code", &next_code(&world, &key))]).await;
-                key = factors::add_app(&world, &mut browser, 0).await;
-            }
-            let code = next_code(&world, &key);
-            let prove = async |browser: &mut Browser| drop(browser.post(STEP, &[("code", &code)]).await);
-            assert_eq!(approves(&world, prove).await, expected, "{level} {days} {uses_new_app}");
+    for (days, uses_new_app, expected) in [(6, false, false), (7, false, true), (7, true, false)] {
+        let world = realm();
+        let mut key = add_app(&world, "alice").await;
+        reset_by_app(&world);
+        world.clock.forward(Span::days(days));
+        if uses_new_app {
+            let mut browser = at_methods(&world, "alice").await;
+            press(&mut browser, "confirm-app").await;
+            browser.post(STEP, &[("code", &next_code(&world, &key))]).await;
+            key = factors::add_app(&world, &mut browser, 0).await;
         }
+        let code = next_code(&world, &key);
+        let prove = async |browser: &mut Browser| drop(browser.post(STEP, &[("code", &code)]).await);
+        assert_eq!(approves(&world, prove).await, expected, "{days} {uses_new_app}");
     }
 }
 
 #[tokio::test]
 async fn staff_confirm_only_with_the_factors_of_their_sign_in() {
-    for level in LEVELS {
-        let world = realm(level);
+    let world = realm();
+    let mut browser = at_methods(&world, "root").await;
+    let key = factors::add_app(&world, &mut browser, 0).await;
+    let codes = add_codes(&mut browser).await;
+    second_factor::demand(&world, StaffRole::Full);
+    for (accepted, button, code, expected) in [
+        (vec![Factor::App], "confirm-recovery-code", &codes[0], false),
+        (vec![Factor::App], "confirm-app", &next_code(&world, &key), true),
+        (vec![Factor::App, Factor::RecoveryCode], "confirm-recovery-code", &codes[1], true),
+    ] {
+        second_factor::configure(&world, |settings| settings.staff.second_factors = accepted);
         let mut browser = at_methods(&world, "root").await;
-        let key = factors::add_app(&world, &mut browser, 0).await;
-        let codes = add_codes(&mut browser).await;
-        second_factor::demand(&world, StaffRole::Full);
-        for (accepted, button, code, expected) in [
-            (vec![Factor::App], "confirm-recovery-code", &codes[0], false),
-            (vec![Factor::App], "confirm-app", &next_code(&world, &key), true),
-            (vec![Factor::App, Factor::RecoveryCode], "confirm-recovery-code", &codes[1], true),
-        ] {
-            second_factor::configure(&world, |settings| settings.staff.second_factors = accepted);
-            let mut browser = at_methods(&world, "root").await;
-            press(&mut browser, button).await;
-            browser.post(STEP, &[("code", code)]).await;
-            assert_eq!(may_add_app(&mut browser).await, expected, "{level} {button}");
-        }
+        press(&mut browser, button).await;
+        browser.post(STEP, &[("code", code)]).await;
+        assert_eq!(may_add_app(&mut browser).await, expected, "{button}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_writable_number_resets_but_confirms_and_approves_nothing() {
-    for (level, is_writable) in [(9, false), (9, true), (10, false), (10, true)] {
-        let world = realm(level);
+    for is_writable in [false, true] {
+        let world = realm();
         add_codes(&mut at_methods(&world, "alice").await).await;
         let played = play(&world);
         world.directory.edit("alice", |user| user.record.email = Some(NUMBER.into()));
@@ -112,12 +108,12 @@ async fn a_writable_number_resets_but_confirms_and_approves_nothing() {
         };
         let mut browser = at_methods(&world, "alice").await;
         prove(&mut browser).await;
-        assert_eq!(may_add_app(&mut browser).await, !is_writable, "{level}");
+        assert_eq!(may_add_app(&mut browser).await, !is_writable);
 
         let (mut browser, _) = forgot(&world, "alice").await;
         prove(&mut browser).await;
         browser.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
         assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
-        assert_eq!(approves(&world, prove).await, !is_writable, "{level}");
+        assert_eq!(approves(&world, prove).await, !is_writable);
     }
 }

@@ -100,7 +100,7 @@ fn ends(world: &World) -> Vec<TicketResult> {
 
 #[tokio::test]
 async fn one_form_does_all_tasks_in_their_order_and_once() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     configure(&world, only(&ALL));
     lock_out(&world, "alice").await;
@@ -154,7 +154,7 @@ async fn one_form_does_all_tasks_in_their_order_and_once() {
 
 #[tokio::test]
 async fn workflow_stops_at_the_first_failed_task() {
-    let world = World::raised();
+    let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let tasks = [HelpdeskTask::UnlockProfile, HelpdeskTask::ResetPassword, HelpdeskTask::EnableAccount];
     configure(&world, only(&tasks));
@@ -182,7 +182,7 @@ async fn workflow_stops_at_the_first_failed_task() {
 
 #[tokio::test]
 async fn initial_form_reaches_script_command_and_audit() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, asking_first());
     shut_out(&world);
     world.extensions.answer(|expected| {
@@ -232,7 +232,7 @@ async fn failed_initial_activity_prevents_all_tasks() {
         (ScriptPhase::Executing, refuses, Some(refused)),
         (ScriptPhase::Executing, silent, Some(TicketResult::Unknown)),
     ] {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, asking_first());
         shut_out(&world);
         let (status, text) = match result {
@@ -253,7 +253,7 @@ async fn failed_initial_activity_prevents_all_tasks() {
 
 #[tokio::test]
 async fn workflow_permissions_do_not_extend_beyond_it() {
-    let world = World::raised();
+    let world = World::new();
     let tasks = [HelpdeskTask::UnlockProfile, HelpdeskTask::ResetPassword];
     configure(&world, only(&tasks));
     let mut browser = hilda(&world).await;
@@ -283,7 +283,7 @@ async fn workflow_permissions_do_not_extend_beyond_it() {
 
 #[tokio::test]
 async fn administrators_write_workflows_in_the_policys_form() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{}", policy().id);
     let kept = || world.consensus.state().config().unwrap().policies[0].helpdesk.workflows.clone();

@@ -242,7 +242,7 @@ async fn draw_users(world: &World, random: &mut StdRng, offered: &[&'static str]
 /// Returns the disagreements, and the outcomes of the attempts.
 async fn play(seed: u64) -> (Vec<String>, Vec<[bool; 2]>) {
     let mut random = StdRng::seed_from_u64(seed);
-    let world = World::raised();
+    let world = World::new();
     [FINANCE, TEAM, DENIED, POWERFUL]
         .into_iter()
         .chain(REPLACED)

@@ -36,8 +36,7 @@ pub(crate) fn recommended() -> World {
 pub(super) fn recommended_for(preset: PolicyPreset) -> World {
     let world = world(preset);
     enable_email(&world, NoticeRecipients::default());
-    let context =
-        PlanContext { level: FeatureLevel::CURRENT, now: world.clock.now(), keeps_administrator: false };
+    let context = PlanContext { now: world.clock.now(), keeps_administrator: false };
     let mut next = SafeguardPlan::new(&config(&world), context, Safeguard::is_default).next;
     // The address of the test's browsers.
     next.general.inside_networks = vec!["0.0.0.0/32".parse().unwrap()];
@@ -428,12 +427,11 @@ async fn only_the_review_of_the_dashboards_advice_lifts_a_stored_restriction() {
     {
         let safeguard = Safeguard::find(name).unwrap();
         match is_on {
-            true => safeguard.turn_on(&mut earlier, world.clock.now(), FeatureLevel::CURRENT),
+            true => safeguard.turn_on(&mut earlier, world.clock.now()),
             false => safeguard.turn_off(&mut earlier),
         }
     }
-    let context =
-        PlanContext { level: FeatureLevel::CURRENT, now: world.clock.now(), keeps_administrator: false };
+    let context = PlanContext { now: world.clock.now(), keeps_administrator: false };
     let applied =
         SafeguardPlan::new(&earlier, context, Safeguard::is_default).next.policies.remove(0).safeguards;
     assert!(

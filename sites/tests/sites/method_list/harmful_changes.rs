@@ -89,19 +89,17 @@ fn check(change: &str, is_harmful: bool, Verdict { warnings, alerts }: &Verdict)
     (!is_right).then(|| format!("{change} is {kind}: {} alerts, warnings {warnings:?}", alerts.len()))
 }
 
-/// The released configuration that has every field, with those added since, in the test's directory.
+/// The released configuration that has every field, in the test's directory.
 fn full_realm() -> (World, RealmConfig) {
-    let json = include_str!("../../../../tests/golden/0e2f6011/config/config.json")
+    let json = include_str!("../../../../tests/golden/66eb5fee/config/config.json")
         .replace("00000000-0000-4000-8000-000000000001", &CONNECTION.to_string())
         .replace("00000000-0000-4000-8000-000000000141", &SECOND.to_string())
         .replace("\"from\": \"both\"", "\"from\": \"helpdesk\"")
         .replace("\"timeout\": 120000", "\"timeout\": 10000")
         .replace("CN=SSPR-Admins,OU=Groups", "CN=PQ Admins")
         .replace("DC=demo,DC=example", "DC=example,DC=com");
-    let mut config: RealmConfig = serde_json::from_str(&json).unwrap();
-    let safeguards = &mut config.policies[0].safeguards;
-    (safeguards.outside_private_address, safeguards.outside_change_needs_method) = (true, true);
-    let world = World::raised();
+    let config: RealmConfig = serde_json::from_str(&json).unwrap();
+    let world = World::new();
     for object in config.named_objects().into_iter().filter(|object| object.connection == CONNECTION) {
         if object.name.as_str().starts_with("OU=") {
             world.directory.create_ou(object.name.as_str());

@@ -33,7 +33,7 @@ fn refusal_count(world: &World) -> usize {
 #[tokio::test]
 async fn the_address_decides_except_for_dmz_nodes_and_programs() {
     use Location::{Inside, Outside};
-    let world = World::raised();
+    let world = World::new();
     let internet = IpAddr::from([203, 0, 113, 9]);
     let program = Visitor::for_program(&world.ports(), &Actor::Realm, internet).unwrap();
     let home = Visitor::new(Uuid::nil(), program.browser(), internet.into());
@@ -326,9 +326,8 @@ async fn one_address_for_all_visitors_is_reported() {
 }
 
 #[tokio::test]
-async fn the_form_saves_valid_safeguards_of_level_nine() {
+async fn the_form_saves_valid_safeguards() {
     let world = world(PolicyPreset::Standard);
-    let level = || ConfigChange::PutPolicy(Box::new(policy(&world))).required_level();
     let path = format!("/admin/safeguards/{}", policy(&world).id);
     let mut root = administrator(&world).await;
     let mut fields = fields_of(&root.get(&path).await);
@@ -336,15 +335,11 @@ async fn the_form_saves_valid_safeguards_of_level_nine() {
     set(&mut fields, "safeguards.passcode_delay", "15 min");
     set(&mut fields, "safeguards.outside_methods", "1");
     assert!(send(&mut root, &path, &fields).await.html.contains("offers so many methods"));
-    assert_eq!(level(), FeatureLevel::EIGHTH);
     set(&mut fields, "safeguards.outside_methods", "2");
     send(&mut root, &path, &fields).await;
     let saved = policy(&world).safeguards;
     assert_eq!((saved.outside_methods, saved.passcode_delay), (Some(2), Some(Span::minutes(15))));
     assert!(saved.approvers.contains(&ApproverKind::Staff));
-    assert_eq!(level(), FeatureLevel::NINTH);
-    set_networks(&world);
-    assert_eq!(ConfigChange::SetGeneral(config(&world).general).required_level(), FeatureLevel::NINTH);
 }
 
 #[tokio::test]

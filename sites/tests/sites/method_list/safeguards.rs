@@ -16,8 +16,7 @@ use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard,
 const PAGE: &str = "/admin/safeguards";
 
 fn plan(world: &World) -> SafeguardPlan {
-    let level = world.consensus.state().level();
-    let context = PlanContext { level, now: world.clock.now(), keeps_administrator: true };
+    let context = PlanContext { now: world.clock.now(), keeps_administrator: true };
     SafeguardPlan::new(&config(world), context, Safeguard::is_default)
 }
 
@@ -54,9 +53,7 @@ async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
 async fn the_safeguards_close_the_weak_way_of_the_standard_preset() {
     let world = world(PolicyPreset::Standard);
     let is_weak = |config: &RealmConfig| {
-        AttackPathAnalysis::new(config, FeatureLevel::CURRENT, world.clock.now())
-            .audit(&config.policies[0])
-            .has_weak_path()
+        AttackPathAnalysis::new(config, world.clock.now()).audit(&config.policies[0]).has_weak_path()
     };
     assert!(is_weak(&config(&world)));
     assert!(!is_weak(&plan(&world).next));
@@ -70,8 +67,7 @@ async fn rules_by_location_ask_for_inside_networks() {
         let mut next = config(&world);
         next.general.inside_networks = network.iter().map(|text| text.parse().unwrap()).collect();
         let review = plans::warnings(&world.ports(), &config(&world), &next).await;
-        let audit =
-            AttackPathAnalysis::new(&next, FeatureLevel::CURRENT, world.clock.now()).audit(&next.policies[0]);
+        let audit = AttackPathAnalysis::new(&next, world.clock.now()).audit(&next.policies[0]);
         world.consensus.configure(ConfigChange::SetGeneral(next.general));
         let needs: Vec<_> = plan(&world).safeguards.into_iter().flat_map(|status| status.needs).collect();
         for sentences in [review, audit.notes(), needs] {
@@ -109,13 +105,6 @@ async fn the_last_page_of_the_set_up_names_only_what_is_on() {
     edit_policy(&world, |policy| policy.safeguards.registration_days = Some(30));
     let page = administrator(&world).await.get("/admin/setup/finish").await.html;
     assert!(page.contains("users have 30 days to register"), "{page}");
-}
-
-#[tokio::test]
-async fn a_plan_waits_for_the_feature_level() {
-    let plan = plan(&World::new());
-    let tokens = plan.safeguards.iter().find(|status| status.name == "token-lifetime").unwrap();
-    assert!(!tokens.planned && tokens.needs.concat().contains("upgrade finalise"), "{tokens:?}");
 }
 
 #[tokio::test]
@@ -230,8 +219,7 @@ async fn numbers_stay_off_where_every_reset_needs_approval() {
 fn guarded_world() -> World {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());
-    let context =
-        PlanContext { level: FeatureLevel::CURRENT, now: world.clock.now(), keeps_administrator: false };
+    let context = PlanContext { now: world.clock.now(), keeps_administrator: false };
     world.consensus.configure(SafeguardPlan::new(&config(&world), context, |_| true).to_change());
     assert_eq!(names_off(&world), ["staff-second-factor"]);
     world

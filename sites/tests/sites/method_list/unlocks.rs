@@ -122,19 +122,6 @@ async fn a_refused_unlock_leaves_the_password_blocked() {
 }
 
 #[tokio::test]
-async fn below_level_11_an_unlock_changes_no_counter() {
-    let world = World::new();
-    world.raise_to(FeatureLevel::TENTH);
-    let standard = super::world(PolicyPreset::Standard);
-    world.consensus.configure(ConfigChange::SetGeneral(config(&standard).general));
-    edit_policy(&world, |own| *own = policy(&standard));
-    let app_code = block_password(&world).await;
-    Task::OperatorUnlock.run(&world, &app_code).await;
-    assert!(!world.directory.user("alice").record.status.locked);
-    assert!(!sends_password_to_domain(&world).await);
-}
-
-#[tokio::test]
 async fn the_operator_sees_when_the_domain_locked_the_account() {
     let world = world(PolicyPreset::Standard);
     let locked_at = world.clock.now();

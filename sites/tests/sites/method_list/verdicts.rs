@@ -323,7 +323,7 @@ async fn the_verdict_names_an_unreadable_profile() {
 
 #[tokio::test]
 async fn the_verdict_names_an_account_outside_the_delegation() {
-    let world = World::raised();
+    let world = World::new();
     crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.is_read_only = true);
     let page = look_up(&mut administrator(&world).await, "alice").await;

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 
 fn federated() -> (World, Arc<Played>) {
-    let world = World::raised();
+    let world = World::new();
     let issuer = Played::serving(&world);
     configure(&world, |factors| factors.staff.issuers = vec!["corp".parse().unwrap()]);
     (world, issuer)

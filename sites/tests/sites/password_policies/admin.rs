@@ -148,7 +148,7 @@ async fn the_rules_of_a_user_are_listed_with_their_sources_and_the_stricter_one_
 
 #[tokio::test]
 async fn the_cluster_page_names_each_controller_that_does_not_enforce_and_the_audit_has_each_change_once() {
-    let world = World::raised();
+    let world = World::new();
     let controller = |name: &str, enforcement| ControllerStatus {
         name: name.into(),
         enforcement,

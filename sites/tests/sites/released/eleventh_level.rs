@@ -111,7 +111,7 @@ async fn an_open_page_takes_an_apps_code_or_a_recovery_code() {
 }
 
 async fn record_passcode() -> Value {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let user = named(&world, "alice", "1");
     let page = act(&mut hilda(&world).await, "/helpdesk/passcode", &user, &[("length", "10")]).await;
@@ -147,7 +147,7 @@ async fn a_new_password_of_the_operator_ends_a_passcode_and_its_run() {
 
 /// An administrator's token has made another, and was then revoked.
 async fn record_tokens() -> Value {
-    let world = World::raised();
+    let world = World::new();
     let root = subject(&world, "root");
     let [first, second] = [1, 2].map(|number| ApiTokenId(Uuid::from_u128(number)));
     for (actor, id) in [(Actor::Administrator(root), first), (Actor::ApiToken(first), second)] {

@@ -172,7 +172,7 @@ async fn a_granted_approval_allows_its_action() {
 }
 
 pub(super) fn emailing_realm() -> World {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     enable_email(&world, NoticeRecipients { user: true, administrators: false });
     world

@@ -65,7 +65,7 @@ fn usable_credentials(world: &World) -> usize {
 }
 
 async fn record_passcode() -> Value {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let user = named(&world, "alice", "1");
     let page = act(&mut hilda(&world).await, "/helpdesk/passcode", &user, &[("length", "10")]).await;
@@ -90,7 +90,7 @@ async fn a_passcode_works_only_while_its_operator_is_trusted() {
 }
 
 async fn record_verification() -> Value {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, by_factors());
     take_methods(&world, 1);
     let key = add_app(&world, "alice").await;
@@ -164,7 +164,7 @@ async fn the_method_of_a_disputed_task_stays_suspended_until_it_is_cleared() {
 }
 
 async fn record_groups() -> Value {
-    let world = World::raised();
+    let world = World::new();
     tracking::refresh(&world.ports()).await;
     add_realm(&world, json!({}))
 }
@@ -191,7 +191,7 @@ async fn a_renamed_group_keeps_its_role_and_its_namesake_gets_none() {
 
 /// Alice's registration period has just begun.
 pub(super) async fn inviting_realm() -> World {
-    let world = World::raised();
+    let world = World::new();
     let mut numbers = 900..;
     edit_policy(&world, |policy| {
         policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));
@@ -222,7 +222,7 @@ async fn a_registration_period_ends_on_its_recorded_day() {
 }
 
 async fn record_absence() -> Value {
-    let world = World::raised();
+    let world = World::new();
     take_methods(&world, 1);
     add_app(&world, "alice").await;
     let mut general = world.consensus.state().config().unwrap().general.clone();

@@ -16,7 +16,7 @@ use tower::ServiceExt as _;
 const HOSTILE: [&str; 4] = ["=1+1", " @SUM(A1)", "a;-2+3", "say \"Müller\",\n+cmd"];
 
 async fn reader(notes: impl IntoIterator<Item = &'static str>) -> Browser {
-    let world = World::raised();
+    let world = World::new();
     let one = reset_at(&world, world.clock.now(), "");
     let entry = |note: &str| passquorum_domain::ports::history::HistoryEntry {
         note: Some(note.to_owned()),

@@ -17,7 +17,7 @@ const SETTINGS: &str = "/admin/reports/settings";
 
 #[tokio::test]
 async fn selected_reports_are_emailed_on_schedule() {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients::default());
     let mut root = administrator(&world).await;
     let mut fields = fields_of(&root.get(SETTINGS).await);
@@ -56,7 +56,7 @@ async fn selected_reports_are_emailed_on_schedule() {
 
 #[tokio::test]
 async fn resumed_run_emails_only_the_remaining_reports() {
-    let world = World::raised();
+    let world = World::new();
     enable_email(&world, NoticeRecipients::default());
     let enable_reports = |general: &mut passquorum_domain::config::GeneralSettings| {
         general.reports.recipients =

@@ -9,7 +9,6 @@ use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::Clock;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::audit::audit_text::history_entry;
@@ -21,7 +20,7 @@ use passquorum_sites_engine::reports::filters::find_user;
 
 #[tokio::test]
 async fn a_row_has_one_time_zone() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, |general| general.daily_tasks = general.daily_tasks.in_zone("UTC-08:00").unwrap());
     let mut entry = reset_at(&world, utc::parse("2026-09-20T12:08:00Z").unwrap(), "");
     entry.text = "Vérifié, until 2026-09-20 12:23 UTC".to_owned();
@@ -36,7 +35,7 @@ async fn a_row_has_one_time_zone() {
 
 #[tokio::test]
 async fn an_expired_period_is_not_reported_as_zero() {
-    let world = World::raised();
+    let world = World::new();
     world.history.older.lock().unwrap().push(reset_at(
         &world,
         utc::parse("2026-03-01T12:00:00Z").unwrap(),
@@ -52,7 +51,7 @@ async fn an_expired_period_is_not_reported_as_zero() {
 
 #[tokio::test]
 async fn a_shorter_retention_is_counted_and_waits() {
-    let world = World::raised();
+    let world = World::new();
     let now = world.clock.now();
     *world.history.older.lock().unwrap() =
         [90, 40, 20].map(|days| reset_at(&world, now.minus(Span::days(days)), "")).into();
@@ -79,7 +78,7 @@ async fn a_shorter_retention_is_counted_and_waits() {
 
 #[tokio::test]
 async fn a_sign_in_counter_is_no_namesake() {
-    let world = World::raised();
+    let world = World::new();
     let ports = world.ports();
     sign_in(&mut Browser::new(world.node("n1")), "helpdesk", "root", "Rita-0ld-Secret").await;
     let html = administrator(&world).await.get("/admin/audit?each=on").await.html;
@@ -94,7 +93,7 @@ async fn a_sign_in_counter_is_no_namesake() {
 #[tokio::test]
 async fn a_reused_name_lists_its_holders() {
     for is_deleted in [true, false] {
-        let world = World::raised();
+        let world = World::new();
         let ports = world.ports();
         let config = ports.current_config().await.unwrap();
         census::refresh(&ports, Span(0)).await.unwrap();
@@ -140,47 +139,39 @@ async fn a_reused_name_lists_its_holders() {
 
 #[tokio::test]
 async fn roles_are_listed() {
-    let world = World::raised();
+    let world = World::new();
     let mut root = administrator(&world).await;
     assert_eq!(column(&mut root, "staff", 0).await, ["administrator", "operator"]);
     assert_eq!(column(&mut root, "staff", 1).await, ["EXAMPLE\\root", "EXAMPLE\\hilda"]);
 }
 
 #[tokio::test]
-async fn roles_are_recorded_outside_the_note_from_level_10() {
-    for level in [FeatureLevel::NINTH, FeatureLevel::TENTH] {
-        let world = World::new();
-        world.raise_to(level);
-        administrator(&world).await;
-        let ports = world.ports();
-        let base = ports.current_config().await.unwrap().revision;
-        let edit = ConfigEdit::new(base, ConfigChange::SetHelpdesk(Vec::new()), PasswordOrigin::SealedHere);
-        let commit = async {
-            DraftEdit::prepare(&ports, edit)
-                .await?
-                .validate(&ports)
-                .await?
-                .commit(&ports, Actor::Realm, "")
-                .await
-        };
-        assert!(Box::pin(commit).await.is_ok());
-        let state = world.consensus.state();
-        for (event, facts) in [
-            ("session.sign-in", "; as administrator"),
-            ("config.change", "; removes CN=PQ Helpdesk,DC=example,DC=com as operator"),
-        ] {
-            let mut entries =
-                state.audit().rev().map(|record| history_entry(&*world.vault, &state.flatten_record(record)));
-            let entry = entries.find(|entry| entry.event == event).unwrap();
-            assert_eq!(entry.text.ends_with(facts), level == FeatureLevel::TENTH, "{entry:?}");
-            assert!(!entry.note.unwrap().contains(" as "));
-        }
+async fn roles_are_recorded_outside_the_note() {
+    let world = World::new();
+    administrator(&world).await;
+    let ports = world.ports();
+    let base = ports.current_config().await.unwrap().revision;
+    let edit = ConfigEdit::new(base, ConfigChange::SetHelpdesk(Vec::new()), PasswordOrigin::SealedHere);
+    let commit = async {
+        DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?.commit(&ports, Actor::Realm, "").await
+    };
+    assert!(Box::pin(commit).await.is_ok());
+    let state = world.consensus.state();
+    for (event, facts) in [
+        ("session.sign-in", "; as administrator"),
+        ("config.change", "; removes CN=PQ Helpdesk,DC=example,DC=com as operator"),
+    ] {
+        let mut entries =
+            state.audit().rev().map(|record| history_entry(&*world.vault, &state.flatten_record(record)));
+        let entry = entries.find(|entry| entry.event == event).unwrap();
+        assert!(entry.text.ends_with(facts), "{entry:?}");
+        assert!(!entry.note.unwrap().contains(" as "));
     }
 }
 
 #[tokio::test]
 async fn the_audit_log_continues_into_the_history() {
-    let world = World::raised();
+    let world = World::new();
     let entry = reset_at(&world, world.clock.now().minus(Span::days(90)), "INC-4711");
     world.history.older.lock().unwrap().push(entry);
     let mut root = administrator(&world).await;
@@ -199,7 +190,7 @@ async fn the_audit_log_continues_into_the_history() {
 
 #[tokio::test]
 async fn erased_notes_are_listed_by_number() {
-    let world = World::raised();
+    let world = World::new();
     let mut entry = reset_at(&world, world.clock.now(), "");
     "Notes erased from records 57@1000 56@999".clone_into(&mut entry.text);
     assert!(passquorum_reports::entry_text(&entry).ends_with("from records 57, 56"));

@@ -1,8 +1,9 @@
 //! Counts the terms and fields that a new administrator meets, up to the first reset and the first dashboard.
 
-use super::{ADMINS, STAFF, admitted, fill, link, realm};
+use super::{ADMINS, STAFF, admitted, fill, link};
 use crate::browser::{Browser, Page, STEP};
 use crate::factors::{add_app, code, forgot, overview};
+use crate::fakes::World;
 use crate::fakes::config;
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD};
@@ -77,7 +78,7 @@ fn count_fields(page: &Page) -> usize {
 }
 
 async fn pages_up_to_the_domain() -> Vec<Page> {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let mut browser = Browser::new(world.node("n1"));
     let welcome = browser.get(&link(&world).await).await;
     let search = fill(&mut browser, &welcome, &[]).await;
@@ -95,7 +96,7 @@ async fn pages_up_to_the_domain() -> Vec<Page> {
 
 /// They need a realm of their own, since the directory in memory answers only its own connection.
 async fn pages_after_the_domain() -> Vec<Page> {
-    let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+    let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     *world.consensus.is_alone.lock().unwrap() = true;
     let (mut root, _) = admitted(&world).await;
     let users = root.get(SETUP_PATH).await;
@@ -154,7 +155,7 @@ async fn the_first_reset_takes_few_fields_and_few_terms_and_each_term_is_explain
 
 #[tokio::test]
 async fn without_the_search_the_form_shows_every_field_that_a_domain_needs() {
-    let world = realm(RealmConfig::empty());
+    let world = World::with(RealmConfig::empty());
     let page = admitted(&world).await.0.get("/admin/setup?step=Domain&servers=").await;
     let tags = unfolded_tags(&page);
     for name in ["alias", "kind", "servers", "base", "ca_file", "bind_name", "bind_password"] {

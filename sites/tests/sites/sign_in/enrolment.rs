@@ -31,7 +31,7 @@ pub(crate) async fn enrol_app(world: &World, browser: &mut Browser, path: &str) 
 
 #[tokio::test]
 async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost() {
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Full);
     let (mut browser, page) = open_factor_prompt(&world).await;
     let (mut other, _) = open_factor_prompt(&world).await;
@@ -82,7 +82,7 @@ async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
 #[tokio::test]
 async fn a_passcode_that_comes_with_the_password_is_not_asked_for_again() {
     const SIGN_IN: &str = "/admin/sign-in";
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Full);
     for has_lost_app in [false, true] {
         let typed = passcode(&world, "root").await;
@@ -108,7 +108,7 @@ async fn a_passcode_that_comes_with_the_password_is_not_asked_for_again() {
 #[tokio::test]
 async fn an_administrator_is_told_that_the_lifetime_for_operators_does_not_apply() {
     const PAGE: &str = "/admin/factors/passcode";
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Helpdesk);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
     policy.helpdesk.passcode_hours = Some(1);
@@ -129,7 +129,7 @@ async fn an_administrator_is_told_that_the_lifetime_for_operators_does_not_apply
 #[tokio::test]
 async fn an_administrator_gives_a_passcode_to_an_operator_but_not_to_themselves() {
     const PAGE: &str = "/admin/factors/passcode";
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Helpdesk);
     let mut root = administrator(&world).await;
     root.get(PAGE).await;

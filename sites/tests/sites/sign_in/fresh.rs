@@ -34,7 +34,7 @@ const STALE: &str = "this needs a recent sign-in";
 
 #[tokio::test]
 async fn after_ten_minutes_only_harmless_forms_are_accepted() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     world.clock.forward(Span::minutes(10));
     let before = world.consensus.state().config().cloned();
@@ -58,7 +58,7 @@ async fn after_ten_minutes_only_harmless_forms_are_accepted() {
 
 #[tokio::test]
 async fn the_site_asks_before_the_form_returns_to_it_and_ends_the_earlier_session() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/connections/{CONNECTION}");
     assert_eq!(look(&mut browser, &path).await.status, StatusCode::OK);
@@ -77,7 +77,7 @@ async fn the_site_asks_before_the_form_returns_to_it_and_ends_the_earlier_sessio
 
 #[tokio::test]
 async fn a_form_survives_the_sign_in_for_its_own_administrator_and_path() {
-    let world = World::raised();
+    let world = World::new();
     give(&world, "bob", AdminRole::Full);
     let mut browser = administrator(&world).await;
     let is_saved = || world.consensus.state().config().unwrap().policy(POLICY).unwrap().name == "Typed late";
@@ -109,18 +109,20 @@ async fn a_form_survives_the_sign_in_for_its_own_administrator_and_path() {
 }
 
 #[tokio::test]
-async fn session_without_proof_needs_reauthentication_after_upgrade() {
+async fn session_without_proof_needs_reauthentication() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     let ports = world.ports();
     let id = BrowserId::parse(&browser.cookies["__Host-pq-browser"]).unwrap();
-    let mut staff: serde_json::Value =
-        SealedCookie::Admin.open(&ports, id, &browser.cookies[SESSION]).unwrap();
+    let sealed = passquorum_sites_engine::visitor::session::store::fetch(&ports, &browser.cookies[SESSION])
+        .await
+        .unwrap()
+        .unwrap();
+    let mut staff: serde_json::Value = SealedCookie::Admin.open(&ports, id, &sealed).unwrap();
     staff.as_object_mut().unwrap().remove("proof").unwrap();
     let old = SealedCookie::Admin.seal(&ports, id, world.clock.now().plus(Span::hours(1)), &staff).unwrap();
     browser.cookies.insert(SESSION.to_owned(), old);
-    assert_eq!(look(&mut browser, "/admin/roles").await.status, StatusCode::OK);
-    world.raise();
+
     assert_eq!(location(&look(&mut browser, "/admin/roles").await), "/admin/sign-in");
     assert!(is_in(&mut browser).await);
 }

@@ -74,7 +74,7 @@ async fn present(world: &World, node: &str, token: &[u8]) -> (Browser, Page) {
 
 #[tokio::test]
 async fn negotiate_challenge_offers_other_sign_in_methods() {
-    assert_eq!(look(&mut Browser::new(World::raised().node("n1")), PATH).await.status, StatusCode::NOT_FOUND);
+    assert_eq!(look(&mut Browser::new(World::new().node("n1")), PATH).await.status, StatusCode::NOT_FOUND);
     let mut browser = Browser::new(accepting().node("n1"));
     assert!(browser.get("/admin/sign-in").await.html.contains(PATH));
     let page = look(&mut browser, PATH).await;

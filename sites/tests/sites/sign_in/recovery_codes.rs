@@ -11,8 +11,6 @@ use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::authentication::objection::NewObjection;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 
 const CODES: &str = "/admin/recovery-codes";
@@ -29,7 +27,7 @@ async fn enrol(world: &World, landing: &str) -> Browser {
 
 #[tokio::test]
 async fn codes_are_shown_once_and_a_second_enrolment_keeps_them() {
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Full);
     let mut browser = enrol(&world, CODES).await;
     browser.node = world.node("n2");
@@ -40,33 +38,26 @@ async fn codes_are_shown_once_and_a_second_enrolment_keeps_them() {
 
 #[tokio::test]
 async fn replacing_suspended_codes_does_not_end_the_sign_in() {
-    for level in [FeatureLevel::NINTH, FeatureLevel::TENTH] {
-        let world = World::new();
-        for from in (1..level.number()).map(FeatureLevel::from) {
-            world
-                .consensus
-                .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
-                .unwrap();
-        }
-        demand(&world, StaffRole::Full);
-        let old = enrol(&world, CODES).await.get(CODES).await;
-        let objection = NewObjection {
-            subject: subject(&world, "root"),
-            notified_at: world.ports().now(),
-            is_staff: false,
-            alerts: Vec::new(),
-        };
-        world.consensus.apply(Action::Object(Box::new(objection))).unwrap();
-        world.clock.forward(Span::hours(25));
-        let new = enrol(&world, CODES).await.get(CODES).await;
-        assert_ne!(shown(&old), shown(&new));
-    }
+    let world = World::new();
+
+    demand(&world, StaffRole::Full);
+    let old = enrol(&world, CODES).await.get(CODES).await;
+    let objection = NewObjection {
+        subject: subject(&world, "root"),
+        notified_at: world.ports().now(),
+        is_staff: false,
+        alerts: Vec::new(),
+    };
+    world.consensus.apply(Action::Object(Box::new(objection))).unwrap();
+    world.clock.forward(Span::hours(25));
+    let new = enrol(&world, CODES).await.get(CODES).await;
+    assert_ne!(shown(&old), shown(&new));
 }
 
 #[tokio::test]
 async fn the_passcode_page_says_when_the_password_is_needed() {
     const PAGE: &str = "/admin/factors/passcode";
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Helpdesk);
     configure(&world, |factors| factors.staff.passcode_needs_password = true);
     let mut root = administrator(&world).await;

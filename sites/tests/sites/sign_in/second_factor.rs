@@ -162,7 +162,7 @@ async fn a_sign_in_that_waits_ends_with_its_time_its_account_and_its_role() {
 
 #[tokio::test]
 async fn staff_who_cannot_register_a_factor_here_read_how_to_and_other_roles_need_none() {
-    let world = World::raised();
+    let world = World::new();
     demand(&world, StaffRole::Helpdesk);
     configure(&world, |factors| factors.staff.second_factors = vec![Factor::RecoveryCode]);
     let mut browser = Browser::new(world.node("n1"));
@@ -177,7 +177,7 @@ async fn staff_who_cannot_register_a_factor_here_read_how_to_and_other_roles_nee
 #[tokio::test]
 async fn a_running_session_without_a_factor_ends_when_its_role_begins_to_need_one() {
     for controller in [Controller::Up, Controller::Down] {
-        let world = World::raised();
+        let world = World::new();
         let mut rita = administrator(&world).await;
         let mut hilda = Browser::new(world.node("n1"));
         sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await;

@@ -32,7 +32,7 @@ fn ended(world: &World, site: Site) -> usize {
 #[tokio::test]
 async fn sign_out_revokes_session_copies_on_every_node() {
     for (site, name, password, known) in STAFF {
-        let world = World::raised();
+        let world = World::new();
         let home = format!("/{site}/");
         let mut browser = signed_in(&world, site, name, password).await;
         let mut copy = Browser { node: world.node("n2"), ..browser.clone() };
@@ -53,7 +53,7 @@ async fn sign_out_revokes_session_copies_on_every_node() {
 async fn a_node_that_has_not_heard_of_a_sign_out_changes_nothing_for_that_session() {
     for ((site, name, password, _), change) in STAFF.into_iter().zip(["/admin/instances/1", "/helpdesk/find"])
     {
-        let world = World::raised();
+        let world = World::new();
         let mut browser = signed_in(&world, site, name, password).await;
         browser.get(&format!("/{site}/")).await;
         let mut copy = browser.clone();
@@ -62,17 +62,6 @@ async fn a_node_that_has_not_heard_of_a_sign_out_changes_nothing_for_that_sessio
         let page = copy.submit(change, &[("name", "alice")]).await;
         assert_eq!(page.status, StatusCode::UNAUTHORIZED, "{site}: {}", page.html);
     }
-}
-
-#[tokio::test]
-async fn before_the_upgrade_is_finished_a_browser_forgets_its_session() {
-    let world = World::new();
-    let mut browser = administrator(&world).await;
-    browser.get("/admin/").await;
-    let mut copy = browser.clone();
-    assert_eq!(location(&browser.submit("/admin/sign-out", &[]).await), "/admin/sign-in");
-    assert_eq!(location(&look(&mut browser, "/admin/").await), "/admin/sign-in");
-    assert_eq!(look(&mut copy, "/admin/").await.status, StatusCode::OK);
 }
 
 #[tokio::test]
@@ -85,7 +74,7 @@ async fn a_session_ends_within_seconds_once_the_directory_says_that_its_account_
         ("must change the password", |user| user.record.status.must_change_password = true),
     ] {
         for (site, name, password, known) in STAFF {
-            let world = World::raised();
+            let world = World::new();
             let home = format!("/{site}/");
             world.directory.edit(name, |user| user.record.password_set = Some(Timestamp(1)));
             let mut browser = signed_in(&world, site, name, password).await;
@@ -106,7 +95,7 @@ async fn a_session_ends_within_seconds_once_the_directory_says_that_its_account_
 
 #[tokio::test]
 async fn a_domain_controller_that_is_behind_ends_no_session() {
-    let world = World::raised();
+    let world = World::new();
     world.directory.edit("root", |user| user.record.password_set = Some(Timestamp(2)));
     let mut browser = administrator(&world).await;
     world.directory.edit("root", |user| user.record.password_set = Some(Timestamp(1)));
@@ -116,7 +105,7 @@ async fn a_domain_controller_that_is_behind_ends_no_session() {
 
 #[tokio::test]
 async fn lockout_does_not_end_sessions() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     world.directory.edit("root", |user| user.record.status.locked = true);
     world.clock.forward(SECONDS);
@@ -128,7 +117,7 @@ async fn session_survives_directory_outage_but_not_denial() {
     for (reason, goes_on) in
         [(DirectoryErrorKind::Unreachable, true), (DirectoryErrorKind::AccessDenied, false)]
     {
-        let world = World::raised();
+        let world = World::new();
         let mut browser = administrator(&world).await;
         browser.get("/admin/").await;
         world.directory.set_controller(Controller::Fails(reason));
@@ -140,7 +129,7 @@ async fn session_survives_directory_outage_but_not_denial() {
 
 #[tokio::test]
 async fn pending_password_change_prevents_sign_in() {
-    let world = World::raised();
+    let world = World::new();
     for (_, name, password, site) in STAFF {
         world.directory.edit(name, |user| user.record.status.must_change_password = true);
         let refused = sign_in(&world, site, name, password).await.unwrap_err();

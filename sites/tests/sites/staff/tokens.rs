@@ -30,7 +30,7 @@ fn revoke(id: Uuid) -> String {
 
 #[tokio::test]
 async fn a_site_learner_refers_to_the_voters() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     browser.get(PATH).await;
     make(&world, Actor::Realm, Action::SetNodeRole(world.consensus.node_id(), NodeRole::SiteLearner)).await;
@@ -40,7 +40,7 @@ async fn a_site_learner_refers_to_the_voters() {
 
 #[tokio::test]
 async fn tokens_are_listed_with_who_made_them_and_revoked() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let state = world.consensus.state();
     let rita = state.audit().find_map(|record| match record.event {
@@ -86,7 +86,7 @@ async fn tokens_are_listed_with_who_made_them_and_revoked() {
 
 #[tokio::test]
 async fn a_token_is_made_for_ninety_days_is_shown_once_and_leads_to_no_key() {
-    let world = World::raised();
+    let world = World::new();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
     assert!(fields.contains(&("days".to_owned(), "90".to_owned())), "{fields:?}");
@@ -128,7 +128,7 @@ pub(crate) async fn make_chain(world: &World) {
 
 #[tokio::test]
 async fn revoking_a_token_offers_to_revoke_those_that_it_made() {
-    let world = World::raised();
+    let world = World::new();
     make_chain(&world).await;
     let mut browser = administrator(&world).await;
     let path = revoke(Uuid::from_u128(12));

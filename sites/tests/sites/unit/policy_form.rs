@@ -66,15 +66,6 @@ fn a_form_that_is_sent_back_untouched_changes_nothing() {
 }
 
 #[test]
-fn during_an_upgrade_the_form_carries_the_safeguards_that_older_nodes_read() {
-    let (config, mut policy) = realm();
-    policy.safeguards.exclude_protected = true;
-    let fields =
-        posted(&sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default()));
-    assert!(fields.is_checked("safeguards.exclude_protected"));
-}
-
-#[test]
 fn imported_settings_outside_the_form_are_preserved() {
     let (config, mut policy) = realm();
     policy.scope.push(UserScope { denied_ous: Vec::new(), ..policy.scope[0].clone() });

@@ -82,7 +82,7 @@ async fn user(world: &World, name: &str) -> CensusUser {
 
 #[tokio::test(start_paused = true)]
 async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
-    let world = World::raised();
+    let world = World::new();
     let alice = user(&world, "alice").await;
     let bob = user(&world, "bob").await;
     let ports = world.ports();
@@ -109,7 +109,7 @@ async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
 
 #[tokio::test(start_paused = true)]
 async fn a_slow_census_leaves_the_name_out_runs_once_and_serves_later_records() {
-    let world = World::raised();
+    let world = World::new();
     let alice = user(&world, "alice").await;
     let subjects = || BTreeSet::from([alice.subject]);
     world.history.is_down.store(true, std::sync::atomic::Ordering::SeqCst);

@@ -131,7 +131,7 @@ impl Domain {
     pub(super) async fn start_agent(&mut self, index: usize) {
         let settings = self
             .realm
-            .passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"])
+            .passquorum(self.node, &["password", "agent-settings", "--domain", "corp"])
             .await
             .unwrap();
         let folder = folder_in(self.dir.path(), index);
@@ -191,7 +191,9 @@ async fn build_breach_list(dir: &Path) -> String {
     let words: Vec<_> = CORPUS["breached"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
     std::fs::write(dir.join("breached.txt"), words.join("\n")).unwrap();
     let mut command = tokio::process::Command::new(program("passquorum"));
-    command.args(["breaches", "build", "breached.txt", "--words", "--to", "breached"]).current_dir(dir);
+    command
+        .args(["password", "breach", "build", "breached.txt", "--words", "--out", "breached"])
+        .current_dir(dir);
     command_line::run(command, "passquorum password breach build", None)
         .await
         .unwrap()

@@ -77,6 +77,6 @@ pub(super) async fn add_helpdesk_and_email(world: &World, site: &str) -> SmtpSer
             policy["helpdesk"]["must_change"] = json!("operator-chooses");
         })
         .await;
-    world.realm.passquorum(1, &["safeguards", "--apply", "--yes"]).await.unwrap();
+    world.realm.passquorum(1, &["config", "safeguards", "--apply", "--yes"]).await.unwrap();
     server
 }

@@ -50,7 +50,7 @@ pub(super) async fn configure(realm: &Realm, dir: &Path) -> SmtpServer {
 }
 
 pub(super) async fn a_user_is_reminded_of_the_expiry(realm: &Realm, mail: &SmtpServer) {
-    realm.passquorum(1, &["tasks", "run", "password-expiry"]).await.unwrap();
+    realm.passquorum(1, &["realm", "task", "run", "password-expiry"]).await.unwrap();
     let is_it = |email: &String| {
         header(email, "To").is_some_and(|to| to.contains("alice@"))
             && header(email, "Subject").is_some_and(|subject| subject.contains("expires"))
@@ -77,7 +77,7 @@ pub(super) async fn an_operator_unlocks_and_resets(
         "Enter your temporary access code",
     )
     .await;
-    let given = realm.passquorum(1, &["methods", "passcode", "grace", "--json"]).await.unwrap();
+    let given = realm.passquorum(1, &["user", "passcode", "grace", "--json"]).await.unwrap();
     let given: Value = serde_json::from_str(&given).unwrap();
     send(browser, &[("Temporary access code", given["passcode"].as_str().unwrap())], "Scan this QR code")
         .await;

@@ -171,13 +171,13 @@ impl GridRealm {
     pub(super) async fn set_connection(&self, password: &str, options: &str) {
         let url = format!("ldaps://{SERVER_HOST}:{LDAPS_PORT}");
         let ca = self.directory.ca_file();
-        let mut args = vec!["connection", "set", "--alias", "CORP", "--kind", "openldap", "--server", &url];
+        let mut args = vec!["connection", "set", "--domain", "CORP", "--kind", "openldap", "--server", &url];
         args.extend([
             "--authorities",
             ca.to_str().unwrap(),
             "--base",
             BASE,
-            "--bind-name",
+            "--account",
             ldap::SERVICE_ACCOUNT,
         ]);
         args.extend(options.split_whitespace());

@@ -80,8 +80,8 @@ impl World {
     /// Saves the connection CORP with this password of the access account.
     pub(crate) async fn set_connection(&self, password: &str) {
         let save = async |kind: &str, url: String, ca: PathBuf, base: &str, account: &str| {
-            let mut args = vec!["connection", "set", "--alias", "CORP", "--kind", kind, "--server", &url];
-            args.extend(["--authorities", ca.to_str().unwrap(), "--base", base, "--bind-name", account]);
+            let mut args = vec!["connection", "set", "--domain", "CORP", "--kind", kind, "--server", &url];
+            args.extend(["--authorities", ca.to_str().unwrap(), "--base", base, "--account", account]);
             self.run(1, &args, password).await;
         };
         if let Some(server) = &self.ldap {

@@ -1,15 +1,9 @@
-//! The commands that need feature level 9 or 10, in a realm of two releases.
+//! Operators' commands in a realm of two releases.
 
-use super::Site;
-use passquorum_tests::rig::https::{self, Trust};
-use serde_json::json;
+use super::{Site, words};
 
 fn path(site: &Site, name: &str) -> String {
     site.folder.path().join(name).display().to_string()
-}
-
-fn words(command: &str) -> Vec<&str> {
-    command.split(' ').collect()
 }
 
 /// Writes a key for backups, and returns its recipient.
@@ -28,22 +22,6 @@ pub(super) async fn check_manual_backups(site: &Site, nodes: &[u64]) {
     }
 }
 
-/// The new program must store what a token makes as the old one does, without its root and ancestors.
-pub(super) async fn check_tokens(site: &Site, via: u64, other: u64) {
-    let client = https::client(Trust::Anyone).unwrap();
-    site.post(&client, via, "/api-tokens", &json!({ "name": "successor", "scopes": ["read"] })).await;
-    let key = path(site, "tokens.key");
-    let recipient = create_recipient(site, &key).await;
-    let mut sections = Vec::new();
-    for node in [via, other] {
-        let file = path(site, &format!("tokens-{node}.backup"));
-        site.run_cli(&site.new, node, &["backup", &file, "--recipient", &recipient]).await.unwrap();
-        let mut backup = site.json(node, &["backup", "verify", &file, "--key", &key, "--json"]).await;
-        sections.push(backup["sections"]["uses of tokens"].take());
-    }
-    assert!(sections[0].is_object() && sections[0] == sections[1], "{sections:?}");
-}
-
 /// Leaves three voters under a new CA, and no backup under way. `node switch` needs a realm with fewer voters.
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let recipient = create_recipient(site, &path(site, "scheduled.key")).await;
@@ -51,11 +29,11 @@ pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
         format!("node set-zone {other} berlin"),
         format!("node set-zone {other} --off"),
         format!("node set-role {other} site-learner"),
-        "keys rotate-ca".to_owned(),
+        "key rotate-ca".to_owned(),
         format!("backup schedule set --recipient {recipient} --folder {}", path(site, "backups")),
         "backup schedule run".to_owned(),
         "backup schedule off".to_owned(),
-        "keys rotate-ca --continue".to_owned(),
+        "key rotate-ca --continue".to_owned(),
         format!("node set-role {other} voter"),
         format!("node set-tie-breaker {other}"),
     ];

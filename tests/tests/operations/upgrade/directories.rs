@@ -1,6 +1,6 @@
 //! Upgrades a realm whose users come from Samba and OpenLDAP.
 
-use super::{Site, browser_runs, erasure, objects, reminders};
+use super::{Site, browser_runs};
 use crate::{LIMIT, TURN};
 use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::https::{self, Trust};
@@ -27,12 +27,12 @@ struct Connection {
 async fn serve(site: &Site, connection: Connection) {
     let Connection { alias, kind, url, base, ca_file, bind_name, password } = connection;
     let mut command = Command::new(&site.old);
-    command.args(["connection", "set", "--alias", alias, "--kind", kind, "--server", &url, "--base", base]);
-    command.args(["--bind-name", &bind_name, "--authorities"]).arg(ca_file);
+    command.args(["connection", "set", "--domain", alias, "--kind", kind, "--server", &url, "--base", base]);
+    command.args(["--account", &bind_name, "--authorities"]).arg(ca_file);
     command.env("PASSQUORUM_DIR", site.dir(1));
     command_line::run(command, "passquorum connection set", Some(password)).await.unwrap();
     let ou = format!("OU=People,{base}");
-    let add = ["policy", "add", "--name", alias, "--alias", alias, "--ou", &ou, "--preset", "standard"];
+    let add = ["policy", "add", "--name", alias, "--domain", alias, "--ou", &ou, "--preset", "standard"];
     site.run_cli(&site.old, 1, &add).await.unwrap();
 }
 
@@ -88,6 +88,15 @@ async fn use_codes(site: &Site, client: &Client, node: u64, users: &mut [User]) 
     }
 }
 
+async fn check_erasure(site: &Site, name: &str) {
+    let report = site.json(1, &["user", "erase", name, "--yes", "--json"]).await;
+    assert_eq!(report["warnings"], json!([]), "{report}");
+    for node in 1..=3 {
+        assert_eq!(site.json(node, &["user", "methods", name, "--json"]).await["credentials"], json!([]));
+        site.run_cli(&site.new, node, &["history", "verify"]).await.unwrap();
+    }
+}
+
 #[tokio::test]
 async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     let _guard = TURN.lock().await;
@@ -121,7 +130,6 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     for connection in connections {
         serve(&site, connection).await;
     }
-    objects::name_an_ou(&site, &server).await;
     let client = https::client(Trust::Anyone).unwrap();
     let mut users = Vec::new();
     for name in ["SAMBA\\alice", "LDAP\\alice"] {
@@ -134,21 +142,12 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
         users.push(register(&site, &client, 2, name).await);
     }
     for (user, nodes) in users.iter_mut().zip([[1, 2], [2, 1]]) {
-        browser_runs::check_reset(&site, nodes, &user.name, &user.codes.pop().unwrap()).await;
+        browser_runs::reset_by_code(&site, nodes, &user.name, &user.codes.pop().unwrap()).await;
     }
     require_codes(&site).await;
     for node in [1, 2] {
         use_codes(&site, &client, node, &mut users).await;
     }
-
-    // The seeded accounts are as old as the cached domain, and the invitations must skip a new one.
-    let newcomer = format!(
-        "dn: CN=newcomer,OU=People,{}\nchangetype: add\nobjectClass: user\nsAMAccountName: newcomer\nuserAccountControl: 544\n",
-        samba::BASE
-    );
-    domain.modify(&newcomer).await.unwrap();
-    let mail = reminders::enable_invitations(&site).await;
-    reminders::check_run_in_mixed_realm(&site, 2, 1).await;
 
     for node in [1, 3] {
         site.change(node, &new).await;
@@ -159,8 +158,6 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     .await
     .unwrap();
     use_codes(&site, &client, 3, &mut users).await;
-    reminders::check_results(&site, &mail).await;
-    objects::check_adoption(&site, &server).await;
-    erasure::check_erasure(&site, "SAMBA\\alice").await;
-    tokio::try_join!(site.realm.stop(), domain.stop(), server.stop(), mail.stop()).unwrap();
+    check_erasure(&site, "SAMBA\\alice").await;
+    tokio::try_join!(site.realm.stop(), domain.stop(), server.stop()).unwrap();
 }

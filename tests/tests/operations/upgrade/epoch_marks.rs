@@ -2,6 +2,7 @@
 
 use super::Site;
 use crate::{LIMIT, TURN};
+use passquorum_tests::rig::cluster::PREVIOUS_LEVEL;
 use passquorum_tests::wait;
 
 fn has_mark(site: &Site) -> bool {
@@ -16,9 +17,10 @@ async fn the_release_before_writes_the_mark_of_a_recovery_by_this_one() {
     for id in 1..=3 {
         site.realm.terminate(id).await.unwrap();
     }
-    site.run_cli(&site.new, 1, &["recover", "--yes-i-accept-data-loss"]).await.unwrap();
+    site.run_cli(&site.new, 1, &["realm", "recover", "--yes-i-accept-data-loss"]).await.unwrap();
     assert!(!has_mark(&site));
     site.realm.restart(1).await.unwrap();
     wait::until("the mark is written", LIMIT, || async { has_mark(&site).then_some(()) }).await.unwrap();
+    assert_eq!(site.json(1, &["status", "--json"]).await["level"], PREVIOUS_LEVEL);
     site.realm.stop().await.unwrap();
 }

@@ -1,6 +1,6 @@
-//! The settings that need feature level 9 or later, in a realm of two releases.
+//! A node of the previous release has the settings that a node of this one saves.
 
-use super::Site;
+use super::{Site, words};
 use passquorum_tests::ports;
 use passquorum_tests::rig::command_line;
 use serde_json::{Value, json};
@@ -15,6 +15,8 @@ fn settings() -> Vec<(&'static str, Value)> {
         ("/policies/0/safeguards/registration_inside_only", json!(true)),
         ("/policies/0/safeguards/registration_until", json!("2099-01-01")),
         ("/policies/0/safeguards/inside_only_tasks", json!(["forgot-password"])),
+        ("/policies/0/safeguards/outside_private_address", json!(true)),
+        ("/policies/0/safeguards/outside_change_needs_method", json!(true)),
         ("/policies/0/safeguards/verify_by_number", json!(true)),
         ("/policies/0/safeguards/approvers", json!(["staff"])),
         ("/policies/0/safeguards/passcode_delay", json!(900_000)),
@@ -31,7 +33,7 @@ fn settings() -> Vec<(&'static str, Value)> {
     ]
 }
 
-pub(super) async fn export(site: &Site, node: u64) -> Value {
+async fn export(site: &Site, node: u64) -> Value {
     let file = site.folder.path().join("exported.json");
     site.run_cli(&site.new, node, &["config", "export", file.to_str().unwrap()]).await.unwrap();
     let text = std::fs::read_to_string(&file).unwrap();
@@ -39,9 +41,9 @@ pub(super) async fn export(site: &Site, node: u64) -> Value {
     command_line::parse(&text).unwrap()
 }
 
-/// Writes the configuration with these settings, and returns the file's path.
-pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str, Value)>) -> String {
-    for (pointer, value) in settings {
+/// Writes the configuration with the settings, and returns the file's path.
+fn write_changed(site: &Site, mut config: Value) -> String {
+    for (pointer, value) in settings() {
         // An export leaves out defaults. Indexing adds the missing objects.
         let field = pointer.split('/').skip(1).fold(&mut config, |parent, key| match key.parse::<usize>() {
             Ok(index) => &mut parent[index],
@@ -55,22 +57,16 @@ pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str,
 }
 
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
-    let file = write_changed(site, export(site, via).await, settings());
+    let file = write_changed(site, export(site, via).await);
     site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
-    for name in ["outside_private_address", "outside_change_needs_method"] {
-        let pointer = format!("/policies/0/safeguards/{name}");
-        let file = write_changed(site, export(site, via).await, vec![(&pointer, json!(true))]);
-        let refusal = site.refusal(&site.new, via, &["config", "import", &file]).await;
-        assert!(refusal.contains("upgrade finalise"), "{name}: {refusal}");
-    }
     let mail_server = format!("127.0.0.1:{}", ports::block(1).unwrap());
     for command in [
-        "safeguards --apply --only token-lifetime --yes",
-        "safeguards --apply --only clear-leavers --yes",
-        "tasks run leavers",
+        "config safeguards --apply --only token-lifetime --yes",
+        "config safeguards --apply --only clear-leavers --yes",
+        "realm task run leavers",
         &format!("mail set --server {mail_server} --sender it@corp.example --max-per-day 10000"),
     ] {
-        site.run_cli(&site.new, via, &command.split(' ').collect::<Vec<_>>()).await.unwrap();
+        site.run_cli(&site.new, via, &words(command)).await.unwrap();
     }
     let config = export(site, other).await;
     for (pointer, value) in settings() {

@@ -28,22 +28,12 @@ pub(super) async fn fetch(
     Ok(client.post(CHANGES_PATH, &json!({ "base": base, "change": change, "dry_run": true })).await?)
 }
 
-/// A node of release 0.3 checks a change, but returns no plan.
-pub(super) fn is_complete(response: &Value) -> bool {
-    response.get("differences").is_some()
-}
-
 /// Takes the answer to a dry run. Returns the exit code if the command ends here, and nothing if it goes on to save.
 pub(super) fn review(
     response: &Value,
     args: PlanArgs,
     as_json: bool,
 ) -> Result<Option<CliExitCode>, CliError> {
-    if !is_complete(response) {
-        return Err(CliError::failed(
-            "the node runs an earlier release, which cannot preview changes; upgrade it first",
-        ));
-    }
     let plan: ChangePlan = serde_json::from_value(response.clone())?;
     let is_clean = plan.warnings.is_empty() && plan.failed_tests.is_empty();
     if is_clean && !args.dry_run {

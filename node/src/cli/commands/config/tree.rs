@@ -11,9 +11,7 @@ use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::{eprint_line, input_file};
 use crate::config_tree::{ConfigTree, ParsedTree, folder};
 use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig, diff_configs};
-use passquorum_domain::ports::ClusterStatus;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use serde_json::{Value, json};
@@ -22,11 +20,7 @@ use std::path::Path;
 pub(super) async fn export(output: &OutputArgs, dir: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
-    // A node of feature level 6 would take a hidden path for a different one.
-    let hide_paths = level >= FeatureLevel::SEVENTH;
-    let config = if hide_paths { config.without_webhook_paths() } else { config };
-    let tree = ConfigTree::from_config(&config.without_private_keys())?;
+    let tree = ConfigTree::from_config(&config.without_webhook_paths().without_private_keys())?;
     folder::write(dir, &tree)?;
     print_result(
         output.json,
@@ -91,10 +85,6 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
             "the tree was exported at revision {}, but the realm is at revision {} now; see `passquorum config revisions`",
             parsed.revision, current.revision
         ));
-    }
-    if !plan::is_complete(&response) && !args.fail_on_warning {
-        eprint_line("warning: the node runs an earlier release, so only `config apply` shows warnings");
-        response = json!({ "differences": changes });
     }
     if let Value::Object(fields) = &mut response {
         fields.insert("exported_at".to_owned(), json!(parsed.revision));

@@ -13,7 +13,6 @@ use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{HashCost, NewAnswer, ProfileQuestion, QaProfile, QuestionOrigin};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::{Directory as _, Entropy as _, UserLookup, random_uuid};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites::RegisteredProfile;
 use passquorum_sites_engine::configuration::default_policy;
@@ -121,7 +120,7 @@ pub(super) async fn register_profile(
         SystemEntropy.fill(&mut salt);
         salt
     };
-    let profile = QaProfile::from_answers(new_answers, FeatureLevel::CURRENT, HashCost::STANDARD, salt)?;
+    let profile = QaProfile::from_answers(new_answers, HashCost::STANDARD, salt)?;
     let stored = directory.read_profile(&user.user).await?;
     let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(&policy.qa) };
     let guid = user.user.guid;

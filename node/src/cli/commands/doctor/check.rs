@@ -42,10 +42,8 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
     // A DMZ node uses no directory and no mail server, and makes no backup.
     if node_status.connected_voters.is_none() {
         checks.extend(node_status.controllers.iter().filter_map(check_controllers));
-        let (services, backup) = tokio::join!(
-            check_services(&client, data, &node_status),
-            backup::check_age(&client, data, node_status.cluster.level, now)
-        );
+        let (services, backup) =
+            tokio::join!(check_services(&client, data, &node_status), backup::check_age(&client, data, now));
         checks.extend(services.into_iter().chain([backup]));
     }
     let mut findings = node_status.findings;

@@ -27,10 +27,6 @@ pub(super) fn check_from_error(
         ClientError::NotRunning { start, .. } => {
             ("The node is not running.".to_owned(), format!("Start it with: {start}"))
         }
-        ClientError::Refused(problem) if problem.status == 404 => (
-            "The running node does not have this check.".to_owned(),
-            "Restart it with this release: systemctl restart passquorum".to_owned(),
-        ),
         ClientError::Refused(problem) => (
             format!("The node cannot check this now: {} {}", problem.code, problem.detail),
             READ_LOG_REMEDY.to_owned(),

@@ -12,13 +12,13 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::types::KeysResponse;
 use tokio::time::Instant;
 
-const CONTINUE_COMMAND: &[&str] = &["keys", "rotate-ca", "--continue"];
+const CONTINUE_COMMAND: &[&str] = &["key", "rotate-ca", "--continue"];
 
 pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), CliError> {
     cluster.start_all().await?;
     let balancer = cluster.start_balanced_load().await?;
     let started_at = Instant::now();
-    cluster.run_cli(1, &["keys", "rotate-ca"]).await?;
+    cluster.run_cli(1, &["key", "rotate-ca"]).await?;
     let status = wait_for_phase(&cluster.node(1)?, CaProgress::Operator, &[]).await?;
     let [old_ca, new_ca] = status.certificates.as_slice() else {
         return Err(drill_error("the realm does not trust two CAs".to_owned()));

@@ -238,8 +238,12 @@ impl DrillCluster {
         let mut program = Command::new(std::env::current_exe()?);
         // Other users of the host can read a command line.
         program.env("PASSQUORUM_JOIN_TOKEN", token);
-        run_program(&mut program, self.node(node_id)?.config.data.path(), &["rejoin", "--server", &url])
-            .await?;
+        run_program(
+            &mut program,
+            self.node(node_id)?.config.data.path(),
+            &["node", "rejoin", "--server", &url],
+        )
+        .await?;
         self.start_node(node_id).await
     }
 
@@ -267,7 +271,8 @@ impl DrillCluster {
         let site = node.config.site_address.to_string();
         let peers = node.config.cluster_address.to_string();
         let node_args = ["--name", &name, "--site-address", &site, "--cluster-address", &peers];
-        let restore = [["restore", file, "--passphrase-file", passphrase].as_slice(), &node_args].concat();
+        let restore =
+            [["backup", "restore", file, "--passphrase-file", passphrase].as_slice(), &node_args].concat();
         self.run_cli(node_id, &restore).await?;
         secret_file::write(&node.config.data.config_file(), file::render(&node.config).as_bytes())?;
         Ok(())

@@ -40,7 +40,7 @@ pub(super) async fn lose_quorum(cluster: &mut DrillCluster) -> Result<(), CliErr
     }
     cluster.kill(survivor).await;
     cluster.journal.log_event(format!("node {survivor} is stopped"));
-    cluster.run_cli(survivor, &["recover", "--yes-i-accept-data-loss"]).await?;
+    cluster.run_cli(survivor, &["realm", "recover", "--yes-i-accept-data-loss"]).await?;
     cluster.journal.log_event(format!("node {survivor} is recovered"));
     cluster.close_loss_window();
     cluster.start_node(survivor).await?;

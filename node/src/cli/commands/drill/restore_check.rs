@@ -90,7 +90,8 @@ pub(super) async fn restore_and_compare(
 
     let started_at = Instant::now();
     let restore =
-        [["restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS].concat();
+        [["backup", "restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS]
+            .concat();
     run_cli_for_node(Path::new(&node), &restore).await?;
     let restored = recover_state(&DataDir::new(Path::new(&node)).store_dir()).await?;
     journal.record_duration("restore_ms", started_at.elapsed());

@@ -28,7 +28,7 @@ pub(super) async fn lose_site(cluster: &mut DrillCluster) -> Result<(), CliError
         cluster.kill(node.id).await;
     }
     cluster.kill(learner).await;
-    cluster.run_cli(learner, &["recover", "--yes-i-accept-data-loss"]).await?;
+    cluster.run_cli(learner, &["realm", "recover", "--yes-i-accept-data-loss"]).await?;
     cluster.journal.log_event(format!("node {learner}, the site learner, is stopped and recovered"));
     cluster.close_loss_window();
     cluster.start_node(learner).await?;

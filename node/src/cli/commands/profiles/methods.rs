@@ -1,4 +1,4 @@
-//! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the reports of users who lack a method.
+//! Lists and removes the credentials of a user, assigns passcodes, and prints the reports of users who lack a method.
 
 use super::progress::LineBuffer;
 use crate::cli::args::{
@@ -47,7 +47,7 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
         MethodsCommand::Passcode(args) => assign_passcode(&args).await,
         MethodsCommand::FirstPassword(args) => send_first_password_link(&args).await,
         MethodsCommand::WithdrawPasscode { of: ListMethodsArgs { output, user }, ticket } => {
-            let body = add_ticket(json!({ "name": user }), ticket.as_deref());
+            let body = json!({ "name": user, "ticket": ticket });
             let outcome = "registered; the temporary access code is withdrawn";
             post_and_print_credentials(&output, "/api/v1/methods/withdraw-passcode", &body, outcome).await
         }
@@ -66,18 +66,10 @@ async fn find_method(output: &OutputArgs, user: &str, input: &str) -> Result<Uui
     Ok(find_one(&methods.credentials, id_and_name, input, "user methods USER")?.id.0)
 }
 
-/// A node of release 0.3 refuses the field even if it is null.
-fn add_ticket(mut body: Value, ticket: Option<&str>) -> Value {
-    if let (Value::Object(fields), Some(number)) = (&mut body, ticket) {
-        fields.insert("ticket".to_owned(), number.into());
-    }
-    body
-}
-
 async fn assign_passcode(
     PasscodeArgs { output, user, hours, ticket }: &PasscodeArgs,
 ) -> Result<(), CliError> {
-    let body = add_ticket(json!({ "name": user, "hours": hours }), ticket.as_deref());
+    let body = json!({ "name": user, "hours": hours, "ticket": ticket });
     let response: Value =
         LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
     if output.json {
@@ -108,8 +100,8 @@ async fn assign_passcode(
 
 async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliError> {
     let FirstPasswordArgs { output, user, to, valid_from, language, ticket } = args;
-    let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
-    let body = add_ticket(body, ticket.as_deref());
+    let body =
+        json!({ "name": user, "to": to, "valid_from": valid_from, "language": language, "ticket": ticket });
     let response: Value =
         LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
     if output.json {

@@ -4,13 +4,12 @@ use crate::cli::client::{ClientError, LocalClient, within};
 use crate::cli::commands::escape_controls;
 use crate::config::file::{self, ConfigFileError};
 use crate::host::data_dir::DataDir;
-use crate::host::env::{SystemClock, SystemEntropy};
+use crate::host::env::SystemEntropy;
 use crate::host::key_protection::KeyProtection;
 use crate::host::{last_stop, own_files};
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
-use crate::telemetry::health::{NodeStatus, host_findings};
-use passquorum_domain::ports::Clock as _;
-use passquorum_domain::projections::findings::{Finding, FindingCode, Severity, findings};
+use crate::telemetry::health::NodeStatus;
+use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
 use passquorum_domain::types::ids::NodeId;
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
@@ -20,29 +19,15 @@ use tokio::time::timeout;
 const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
 pub(super) const STATUS_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) const CONFIG_TIMEOUT: Duration = Duration::from_secs(1);
-const UNKNOWN_VERDICT: &str = "It is not known whether users can reset: this node runs an older program";
 
 /// Has the node look for notices, which `/status` does not wait for.
 pub(crate) async fn refresh_notices(client: &LocalClient) {
-    // A DMZ node lacks the route, and so does a program of feature level 8.
+    // A DMZ node lacks the route, and a node below the floor refuses it.
     let _ = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
 }
 
 pub(crate) async fn fetch_status(client: &LocalClient) -> Result<NodeStatus, ClientError> {
-    within(STATUS_TIMEOUT, client.get("/status")).await.map(complete_older_status)
-}
-
-/// A program of feature level 8 reports only the facts.
-pub(super) fn complete_older_status(status: NodeStatus) -> NodeStatus {
-    if !status.verdict.is_empty() {
-        return status;
-    }
-    let mut all = findings(&status.cluster);
-    all.extend(host_findings(&status, SystemClock.now()));
-    all.extend(status.controllers.iter().flat_map(|domain| domain.findings()));
-    all.extend(status.factors.iter().cloned());
-    all.sort_by_key(|finding| finding.severity);
-    NodeStatus { findings: all, verdict: UNKNOWN_VERDICT.to_owned(), ..status }
+    within(STATUS_TIMEOUT, client.get("/status")).await
 }
 
 /// Why the node stopped, and what is wrong with its files. Empty unless `error` says that it does not run.

@@ -29,7 +29,7 @@
   changed_when: false
   failed_when: false
 
-# Voters that were stopped for a `recover` elsewhere could form a second realm, so the role does not start them.
+# Voters that were stopped for a `realm recover` elsewhere could form a second realm, so the role does not start them.
 - name: Refuse a stopped node
   ansible.builtin.fail:
     msg: >-
@@ -54,6 +54,15 @@
       No host holds a node. For a new realm, add `-e passquorum_create_realm=true`.
       If there was a realm, restore its backup on one host, start that node and run again.
   when: not passquorum_nodes and not passquorum_create_realm | bool
+
+- name: Refuse a realm that is too old for a rolling upgrade
+  ansible.builtin.fail:
+    msg: >-
+      The realm is at feature level {{ passquorum_host.status.level }}, and a rolling upgrade begins only from level
+      {{ passquorum_floor_level }}. Nothing was changed. First upgrade to {{ passquorum_floor_release }} with that release's playbook, and
+      run `passquorum upgrade finalise`. Or stop all nodes, install the new package on every host and start them: the realm then
+      raises itself to level {{ passquorum_floor_level }}.
+  when: passquorum_host.status is truthy and passquorum_host.status.level < passquorum_floor_level
 
 - name: Require that all nodes are of one realm
   ansible.builtin.assert:

@@ -16,13 +16,7 @@
   register: passquorum_status
   changed_when: false
 
-- name: Say what waits for feature level 9
-  ansible.builtin.debug:
-    msg: Zones, tie-breakers and the backup schedule are not set below feature level 9. See passquorum_finalise_upgrade.
-  when: (passquorum_status.stdout | from_json).level < 9
-
-- name: Set what needs feature level 9
-  when: (passquorum_status.stdout | from_json).level >= 9
+- name: Place the nodes
   vars:
     passquorum_member: "{{ (passquorum_status.stdout | from_json).members | selectattr('name', 'eq', item.name) | first }}"
   block:
@@ -42,22 +36,22 @@
       when: item.tie_breaker != passquorum_member.tie_breaker
       changed_when: true
 
-    - name: Schedule the backups
-      when: passquorum_backup is defined
-      block:
-        # The private key looks much the same, and the next task would show it.
-        - name: Require a public key
-          ansible.builtin.assert:
-            that: passquorum_backup.recipient | default('') is match('pqr1[.]')
-            fail_msg: Set passquorum_backup.recipient to what `passquorum backup keygen` printed, not to the contents of its file.
-            quiet: true
+- name: Schedule the backups
+  when: passquorum_backup is defined
+  block:
+    # The private key looks much the same, and the next task would show it.
+    - name: Require a public key
+      ansible.builtin.assert:
+        that: passquorum_backup.recipient | default('') is match('pqr1[.]')
+        fail_msg: Set passquorum_backup.recipient to what `passquorum backup keygen` printed, not to the contents of its file.
+        quiet: true
 
-        - name: Set the backup schedule
-          ansible.builtin.command: >-
-            passquorum backup schedule set --json {{ '--history' if passquorum_backup.history | default(false) | bool else '' }}
-            {% for option, value in passquorum_backup.items() if option != 'history' %} --{{ option }} {{ value | quote }}{% endfor %}
-          register: passquorum_schedule
-          changed_when: passquorum_schedule.rc == 0 and (passquorum_schedule.stdout | from_json).changed
+    - name: Set the backup schedule
+      ansible.builtin.command: >-
+        passquorum backup schedule set --json {{ '--history' if passquorum_backup.history | default(false) | bool else '' }}
+        {% for option, value in passquorum_backup.items() if option != 'history' %} --{{ option }} {{ value | quote }}{% endfor %}
+      register: passquorum_schedule
+      changed_when: passquorum_schedule.rc == 0 and (passquorum_schedule.stdout | from_json).changed
 
 - name: Apply the configuration tree
   ansible.builtin.include_tasks: tree.yml

@@ -5,6 +5,10 @@ passquorum_cluster_address: "{{ passquorum_address }}:{{ passquorum_cluster_port
 passquorum_site_address: "{{ passquorum_listen_address }}:{{ passquorum_site_port }}"
 passquorum_retries: "{{ passquorum_wait_seconds | int // 2 }}"
 
+# The previous release and its feature level. Below it a node of this release serves no user.
+passquorum_floor_release: 0.5.0
+passquorum_floor_level: 11
+
 # What inspect.yml found.
 passquorum_hosts: "{{ groups.passquorum | map('extract', hostvars, 'passquorum_host') }}"
 passquorum_nodes: "{{ passquorum_hosts | selectattr('status') }}"

@@ -1,7 +1,7 @@
 //! The logo: a small picture without active content. Its format is detected from its bytes, and its hash is its name.
 
+use crate::config::ValidationRules;
 use crate::types::blob::Blob;
-use crate::types::feature_level::FeatureLevel;
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -26,8 +26,8 @@ pub enum ImageFormat {
 /// Why a picture is not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum LogoError {
-    /// It is too large for a realm below feature level 8.
-    #[error("use a picture of at most {max} bytes; this one has {0}", max = Logo::MAX_BYTES_BEFORE_EIGHTH)]
+    /// It is too large for the original rules, whose refusals old logs hold.
+    #[error("use a picture of at most {max} bytes; this one has {0}", max = Logo::ORIGINAL_MAX_BYTES)]
     TooLarge(usize),
     /// It is of no known kind.
     #[error("use a PNG, a JPEG or an SVG picture; this is none, whatever its name says")]
@@ -47,16 +47,11 @@ const ACTIVE_SVG_ELEMENTS: [&str; 7] =
 impl Logo {
     /// Each stored revision of the configuration includes the logos, and the revisions share 8 MiB.
     pub const MAX_BYTES: usize = 200 * 1024;
-    const MAX_BYTES_BEFORE_EIGHTH: usize = 24 * 1024;
+    const ORIGINAL_MAX_BYTES: usize = 24 * 1024;
 
-    pub(super) fn required_level(&self) -> FeatureLevel {
-        let is_large = self.as_bytes().len() > Self::MAX_BYTES_BEFORE_EIGHTH;
-        if is_large { FeatureLevel::EIGHTH } else { FeatureLevel::START }
-    }
-
-    /// Why a realm at this level refuses it.
-    pub(super) fn validation_error(&self, level: FeatureLevel) -> Option<LogoError> {
-        if self.required_level() > level {
+    /// Why these rules refuse it.
+    pub(super) fn validation_error(&self, rules: ValidationRules) -> Option<LogoError> {
+        if rules == ValidationRules::Original && self.as_bytes().len() > Self::ORIGINAL_MAX_BYTES {
             Some(LogoError::TooLarge(self.as_bytes().len()))
         } else {
             self.detect_format().err()
@@ -264,7 +259,7 @@ mod tests {
             let logo =
                 Logo::from(format!("<svg xmlns='http://www.w3.org/2000/svg'>{content}</svg>").into_bytes());
             assert_eq!(logo.find_defect().is_some(), is_refused, "{content}");
-            assert_eq!(logo.validation_error(FeatureLevel::EIGHTH), None, "{content}");
+            assert_eq!(logo.validation_error(ValidationRules::Current), None, "{content}");
         }
     }
 
@@ -273,9 +268,9 @@ mod tests {
         let large = vec![0; Logo::MAX_BYTES + 1];
         assert_eq!(detect_format(large.clone()), Err(LogoError::OverMaximum(large.len())));
         let photo = Logo::from([b"\xff\xd8\xff".as_slice(), &[0; 30_000]].concat());
-        assert_eq!(photo.validation_error(FeatureLevel::EIGHTH), None);
+        assert_eq!(photo.validation_error(ValidationRules::Current), None);
         let as_released = "use a picture of at most 24576 bytes; this one has 30003";
-        assert_eq!(photo.validation_error(FeatureLevel::SEVENTH).unwrap().to_string(), as_released);
+        assert_eq!(photo.validation_error(ValidationRules::Original).unwrap().to_string(), as_released);
         let logo = Logo::from(b"abc".to_vec());
         assert_eq!(logo.hash(), "ba7816bf8f01cfea414140de5dae2223");
         let json = serde_json::to_string(&logo).unwrap();

@@ -4,7 +4,6 @@ use super::FactorConfigError;
 use crate::config::{ConfigValidator, ValidationError};
 use crate::directory::DistinguishedName;
 use crate::policy::workflow::Identifier;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::sealed::Sealed;
 use crate::webhook::WebhookUrl;
@@ -107,14 +106,6 @@ impl OidcIssuer {
     #[must_use]
     pub fn lacks_assurance(&self) -> bool {
         self.assurance_values.is_empty() && !self.independent && !self.sign_in_only
-    }
-
-    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
-        if self.lacks_assurance() && self.assurance_claim.is_default() {
-            FeatureLevel::SEVENTH
-        } else {
-            FeatureLevel::EIGHTH
-        }
     }
 }
 

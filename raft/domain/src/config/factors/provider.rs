@@ -11,7 +11,6 @@ pub use templates::ProviderTemplate;
 pub use validation::ProviderConfigError;
 
 use crate::policy::workflow::{Identifier, UserAttribute};
-use crate::types::feature_level::FeatureLevel;
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
 use crate::webhook::WebhookUrl;
@@ -199,18 +198,6 @@ impl MessageProvider {
     #[must_use]
     pub fn uses_registered_numbers(&self) -> bool {
         self.registered_numbers && self.channel != MessageChannel::Push
-    }
-
-    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
-        let needs_eighth = self.token_url.is_some()
-            || !self.token_scope.is_empty()
-            || self.uses(ProviderParameter::Language);
-        let mut attributes = self.phone_attributes.iter().chain([&self.user_attribute]);
-        if needs_eighth || attributes.any(|attribute| attribute.needs_eighth_level()) {
-            FeatureLevel::EIGHTH
-        } else {
-            FeatureLevel::SEVENTH
-        }
     }
 
     /// What the password is bound to: the servers of all requests and of tokens.

@@ -3,7 +3,6 @@
 use crate::config::ConfigValidator;
 use crate::policy::workflow::UserAttribute;
 use crate::types::address::HostPort;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
 use serde::{Deserialize, Serialize};
@@ -43,14 +42,6 @@ impl RadiusSettings {
     #[must_use]
     pub fn uses_push(&self) -> bool {
         self.servers.iter().any(|server| server.pushes)
-    }
-
-    pub(in crate::config) fn required_level(&self) -> FeatureLevel {
-        if self.uses_push() || self.fixed_passcode.is_some() || self.user_attribute.needs_eighth_level() {
-            FeatureLevel::EIGHTH
-        } else {
-            FeatureLevel::SEVENTH
-        }
     }
 }
 

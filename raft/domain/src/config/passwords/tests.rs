@@ -4,7 +4,6 @@ use super::*;
 use crate::config::{DirectoryEndpoint, DomainConnection, LdapsSettings};
 use crate::fuzzing::tests::policy;
 use crate::types::blob::Blob;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::sealed::Sealed;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -57,7 +56,7 @@ fn a_user_gets_the_first_policy_that_is_on_through_any_connection_to_the_domain(
         own(13, "on", json!({ "connection": id(2), "ous": ["OU=A,DC=x"], "groups": ["CN=Admins,DC=x"] }), json!([])),
         own(14, "on", json!({ "connection": id(3) }), json!([])),
     ] }));
-    assert_eq!((config.problems(), config.required_level()), (Vec::new(), FeatureLevel::SEVENTH));
+    assert_eq!(config.problems(), []);
     let chosen = |connection, names: &[&str]| {
         let names: Vec<_> = names.iter().map(|name| dn(name)).collect();
         let SelectedPolicies { enforced, shadow } = config.password_policies_of(id(connection), &names);

@@ -1,7 +1,6 @@
 //! Hashes the answers in a profile, and verifies typed answers.
 
 use crate::authentication::secret::SecurityAnswer;
-use crate::types::feature_level::FeatureLevel;
 use argon2::{Algorithm, Argon2, Params, Version};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -29,7 +28,7 @@ impl HashCost {
 /// Argon2id hash of a normalised answer.
 ///
 /// The hash does not record which normalisation was used. Verification tries the current one, and also those of
-/// earlier feature levels if their results differ. So the time taken depends only on the typed text. It is the same for
+/// earlier releases if their results differ. So the time taken depends only on the typed text. It is the same for
 /// an old profile, a new profile and an unknown user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerHash {
@@ -40,23 +39,13 @@ pub struct AnswerHash {
 }
 
 impl AnswerHash {
-    /// Hashes an answer. It uses the normalisation of the feature level, since nodes of that level must
-    /// be able to verify it.
-    pub fn new(
-        answer: &SecurityAnswer,
-        level: FeatureLevel,
-        cost: HashCost,
-        salt: [u8; 16],
-    ) -> Result<Self, HashError> {
+    pub fn new(answer: &SecurityAnswer, cost: HashCost, salt: [u8; 16]) -> Result<Self, HashError> {
+        Self::from_normalized(&answer.normalized(), cost, salt)
+    }
+
+    fn from_normalized(normalized: &str, cost: HashCost, salt: [u8; 16]) -> Result<Self, HashError> {
         let HashCost { memory_kib, passes } = cost;
-        let normalized = if level >= FeatureLevel::EIGHTH {
-            answer.normalized()
-        } else if level >= FeatureLevel::SEVENTH {
-            answer.lowercased()
-        } else {
-            answer.legacy_normalized()
-        };
-        Ok(Self { memory_kib, passes, salt, hash: derive_hash(&normalized, &salt, memory_kib, passes)? })
+        Ok(Self { memory_kib, passes, salt, hash: derive_hash(normalized, &salt, memory_kib, passes)? })
     }
 
     /// Compares in constant time. The time does not reveal which normalisation matched either.
@@ -106,13 +95,22 @@ mod tests {
         SecurityAnswer::parse(text.to_owned()).unwrap()
     }
 
-    fn opens(level: FeatureLevel, kept: &str, typed: &str) -> bool {
-        let hash = AnswerHash::new(&answer(kept), level, HashCost::MIN, [7; 16]).unwrap();
+    const FIRST: Normalisation = SecurityAnswer::legacy_normalized;
+    const SECOND: Normalisation = SecurityAnswer::lowercased;
+
+    type Normalisation = fn(&SecurityAnswer) -> Zeroizing<String>;
+
+    fn opens(kept: &str, typed: &str) -> bool {
+        AnswerHash::new(&answer(kept), HashCost::MIN, [7; 16]).unwrap().verify(&answer(typed)).unwrap()
+    }
+
+    fn opens_stored(normalise: Normalisation, kept: &str, typed: &str) -> bool {
+        let hash = AnswerHash::from_normalized(&normalise(&answer(kept)), HashCost::MIN, [7; 16]).unwrap();
         hash.verify(&answer(typed)).unwrap()
     }
 
     #[test]
-    fn level_six_hashes_accept_original_and_smart_punctuation() {
+    fn hashes_of_the_first_normalisation_accept_original_and_smart_punctuation() {
         for (kept, typed) in [
             ("St. John\u{2019}s", "st. john\u{2019}s"),
             ("St. John's", "St. John\u{2019}s"),
@@ -121,9 +119,9 @@ mod tests {
             ("12", "\u{661}\u{662}"),
             ("\u{661}\u{662}", "\u{661}\u{662}"),
         ] {
-            assert!(opens(FeatureLevel::SIXTH, kept, typed), "{kept:?} and {typed:?}");
+            assert!(opens_stored(FIRST, kept, typed), "{kept:?} and {typed:?}");
         }
-        assert!(!opens(FeatureLevel::SIXTH, "St. John's", "St Johns"));
+        assert!(!opens_stored(FIRST, "St. John's", "St Johns"));
     }
 
     #[test]
@@ -131,24 +129,18 @@ mod tests {
         for (kept, typed) in
             [("St. John\u{2019}s", "St. John's"), ("\u{661}\u{662}", "12"), ("a\u{ad}b", "AB")]
         {
-            assert!(opens(FeatureLevel::SEVENTH, kept, typed), "{kept:?} and {typed:?}");
-            assert!(opens(FeatureLevel::SEVENTH, typed, kept), "{typed:?} and {kept:?}");
+            assert!(opens(kept, typed) && opens_stored(SECOND, kept, typed), "{kept:?} and {typed:?}");
+            assert!(opens(typed, kept) && opens_stored(SECOND, typed, kept), "{typed:?} and {kept:?}");
         }
     }
 
     #[test]
-    fn uppercase_opens_an_answer_from_level_8_on_and_earlier_answers_open_as_before() {
+    fn uppercase_opens_a_new_answer_and_earlier_answers_open_as_before() {
         for (kept, typed) in [("Hauptstraße", "HAUPTSTRASSE"), ("Işık", "IŞIK"), ("Αθήνα", "ΑΘΗΝΑ")]
         {
-            assert!(
-                opens(FeatureLevel::EIGHTH, kept, typed) && opens(FeatureLevel::EIGHTH, typed, kept),
-                "{kept}"
-            );
-            assert!(!opens(FeatureLevel::SEVENTH, kept, typed), "a node of level 7 must verify {kept}");
-            assert!(
-                opens(FeatureLevel::SEVENTH, kept, kept) && opens(FeatureLevel::SIXTH, kept, kept),
-                "{kept}"
-            );
+            assert!(opens(kept, typed) && opens(typed, kept), "{kept}");
+            assert!(!opens_stored(SECOND, kept, typed), "{kept}");
+            assert!(opens_stored(SECOND, kept, kept) && opens_stored(FIRST, kept, kept), "{kept}");
         }
     }
 

@@ -37,8 +37,7 @@ fn given(n: u128, text: &str, answer: &str) -> NewAnswer {
 fn a_complete_registration_verifies_and_a_wrong_answer_does_not() {
     let answers = vec![given(1, "First school?", "Northside"), given(2, "First pet?", "Rex the dog")];
     assert_eq!(policy().validate_answers(&answers), Vec::new());
-    let profile =
-        QaProfile::from_answers(answers, FeatureLevel::CURRENT, HashCost::STANDARD, || [7; 16]).unwrap();
+    let profile = QaProfile::from_answers(answers, HashCost::STANDARD, || [7; 16]).unwrap();
     let answer = |text: &str| SecurityAnswer::parse(text.to_owned()).unwrap();
     let verify = |selected: &[usize], answers: &[&str]| {
         profile.verify(selected, &answers.iter().map(|text| answer(text)).collect::<Vec<_>>()).unwrap()
@@ -77,8 +76,7 @@ fn operator_visible_answers_count_only_if_policy_allows() {
         policy.validate_answers(&answers[..2]),
         [QaProfileError::MissingMandatory { text: "Staff id?".into() }]
     );
-    let mut profile =
-        QaProfile::from_answers(answers.to_vec(), FeatureLevel::CURRENT, HashCost::MIN, || [7; 16]).unwrap();
+    let mut profile = QaProfile::from_answers(answers.to_vec(), HashCost::MIN, || [7; 16]).unwrap();
     assert!(!policy.is_met_by(&profile), "the helpdesk's answer is not kept");
     let kept = || Some(Sealed(crate::types::blob::Blob::from(&b"sealed"[..])));
     profile.entries[2].sealed_answer = kept();
@@ -110,7 +108,7 @@ fn a_question_in_several_languages_is_one() {
     let mut policy = policy();
     let before = RequirementsDigest::from_policy(&policy);
     let plain = serde_json::to_string(&policy).unwrap();
-    assert!(!plain.contains("texts"), "an earlier program reads what has none: {plain}");
+    assert!(!plain.contains("texts"), "a stored policy keeps its bytes: {plain}");
     policy.questions[0].texts = [(Language::german(), "Erste Schule?")].into();
     assert_eq!(RequirementsDigest::from_policy(&policy), before, "nobody has to register anew");
     let selected = given(1, "First school?", "Northside").question;

@@ -248,26 +248,10 @@ impl Activity {
         single.into_iter().chain(offered.iter().filter_map(AuthenticationMethod::factor))
     }
 
-    /// Whether it uses something that the first release does not know.
-    pub(crate) fn needs_seventh_level(&self) -> bool {
-        match self {
-            Self::AuthenticationMethods(methods) if !methods.accepts_any_one() => true,
-            Self::RegisterMethods(_) | Self::ResetPassword(ResetPassword { offline: true, .. }) => true,
-            other => other.factors().next().is_some(),
-        }
-    }
-
     /// Whether it stands for the policy's list of methods.
     #[must_use]
     pub fn follows_policy_methods(&self) -> bool {
         matches!(self, Self::AuthenticateWithPolicyMethods(_) | Self::RegisterPolicyMethods(_))
-    }
-
-    /// Whether it uses something that release 13072faf does not know.
-    pub(crate) fn needs_eighth_level(&self) -> bool {
-        let Self::AuthenticationMethods(methods) = self else { return self.follows_policy_methods() };
-        methods.needs.passkey_suffices
-            || methods.privileged.as_ref().is_some_and(|privileged| privileged.needs.passkey_suffices)
     }
 
     /// The security questions that it may ask.

@@ -112,10 +112,6 @@ impl UserAttribute {
         "otherMobile",
     ];
 
-    pub(crate) fn needs_eighth_level(self) -> bool {
-        self.0 == "otherMobile"
-    }
-
     /// Its name in the directory, and in scripts.
     #[must_use]
     pub fn name(self) -> &'static str {

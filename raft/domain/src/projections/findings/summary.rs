@@ -43,9 +43,11 @@ fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
     let mut local = findings(&status);
     let mut listed = board.list();
     listed.retain(|finding| !super::is_outdated_note(finding, &status));
-    // The reports from before the end of an upgrade last some seconds.
+    // The reports from before a raise last some seconds.
     listed.retain(|finding| {
-        finding.code != FindingCode::UpgradeUnfinished || status.level < FeatureLevel::CURRENT
+        let awaited =
+            if finding.severity == Severity::Bad { FeatureLevel::FLOOR } else { FeatureLevel::CURRENT };
+        finding.code != FindingCode::UpgradeUnfinished || status.level < awaited
     });
     let own_severity = |code: FindingCode| {
         let finding = listed.iter().find(|finding| finding.code == code && finding.node == Some(status.node));

@@ -33,7 +33,7 @@ pub(super) fn status(voters: u64) -> ClusterStatus {
         clock_fit: true,
         takes_part: true,
         state_bytes: 0,
-        level: FeatureLevel::SEVENTH,
+        level: FeatureLevel::CURRENT,
         log: LogPositions::default(),
         members: (1..=voters).map(member).collect(),
     }
@@ -99,18 +99,15 @@ fn without_a_majority_nothing_is_advised_that_needs_one() {
 #[test]
 fn an_upgrade_is_unfinished_once_all_nodes_support_a_higher_level() {
     use crate::ports::{LevelSupport, NodeSupport};
-    let finding = |level: u32, peer_level: u32| {
-        let supports = LevelSupport::Known { level: peer_level.into(), version: "1".to_owned() };
+    let finding = |level, peer_level| {
+        let supports = LevelSupport::Known { level: peer_level, version: "1".to_owned() };
         let peer =
             NodeSupport { node: NodeId(2), name: "n2".to_owned(), role: NodeRole::DmzLearner, supports };
-        upgrade_finding(&UpgradeStatus { level: level.into(), supported: 10.into(), nodes: vec![peer] })
+        upgrade_finding(&UpgradeStatus { level, supported: FeatureLevel::CURRENT, nodes: vec![peer] })
     };
-    for level in 6..10 {
-        assert_eq!(finding(level, level), None);
-        let note = finding(level, level + 1).unwrap();
-        assert_eq!((note.severity, note.what.contains("node-ID.passquorum")), (Severity::Note, level == 6));
-    }
-    assert_eq!(finding(10, 11), None);
+    assert_eq!(finding(FeatureLevel::FLOOR, FeatureLevel::FLOOR), None);
+    assert_eq!(finding(FeatureLevel::FLOOR, FeatureLevel::CURRENT).unwrap().severity, Severity::Note);
+    assert_eq!(finding(FeatureLevel::CURRENT, FeatureLevel::CURRENT.next()), None);
 }
 
 #[test]
@@ -126,7 +123,7 @@ fn a_follower_blames_the_majority_only_if_it_is_silent() {
 
 #[test]
 fn two_servers_are_advised_to_switch() {
-    let mut status = ClusterStatus { level: FeatureLevel::NINTH, ..status(2) };
+    let mut status = status(2);
     assert!(findings(&status)[0].remedy.contains("interrupted switch"));
     status.members[1].role = MemberRole::Learner;
     for (role, advice) in [(NodeRole::SiteLearner, "node switch"), (NodeRole::DmzLearner, "two more nodes")] {

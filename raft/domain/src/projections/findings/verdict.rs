@@ -4,7 +4,6 @@ use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
 use crate::policy::workflow::WorkflowKind;
 use crate::ports::ClusterStatus;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::finding::{Effect, Finding, Severity};
 use crate::types::health_report::HealthReport;
 use crate::types::ids::NodeId;
@@ -132,13 +131,6 @@ pub(super) fn judge_tests(
             let evidence = format!("The directory {alias} has not been checked yet. Try again in a minute.");
             return RealmVerdict::new(Unchecked, evidence);
         }
-    }
-    if status.level < FeatureLevel::TENTH
-        && !holds_keys(status, status.node)
-        && ready.values().all(|report| report.rehearsals.is_empty())
-    {
-        let evidence = "The directories answer. Voters that run the previous release do not rehearse resets.";
-        return RealmVerdict::new(CanReset, evidence);
     }
     let max_age = Span(REHEARSAL_LIFE.0.saturating_mul(reset_policies(config).count() as u64));
     let mut oldest: Option<Span> = None;

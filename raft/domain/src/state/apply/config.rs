@@ -16,7 +16,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::StaleRevision { current: config.revision });
         }
         let mut next = config
-            .with_change_at_level(change, self.state.level)
+            .with_change_by(change, self.validation_rules())
             .map_err(|fields| self.config_rejection(fields))?;
         next.revision = next.revision.max(self.min_revision());
         let unopenable =

@@ -91,6 +91,12 @@ impl RealmState {
         self.rollback_accepted_at
     }
 
+    /// Whether [`Self::rollback_accepted_at`] knows of every rollback that was accepted since the last raise.
+    #[must_use]
+    pub fn records_accepted_rollbacks(&self) -> bool {
+        self.level >= FeatureLevel::ELEVENTH
+    }
+
     /// What [`Self::begin_epoch`] would take from users.
     #[must_use]
     pub fn user_losses(&self, now: Timestamp) -> UserLosses {
@@ -114,7 +120,7 @@ impl RealmState {
     }
 
     /// Starts an epoch with one node. Every other node is removed, and so are join tokens. The audit
-    /// continues, and its first new record says what happened. Returns the founder's id.
+    /// continues, and its first new record says what happened. A realm below the floor is raised to it. Returns the founder's id.
     ///
     /// # Errors
     /// See [`EpochError`].
@@ -168,6 +174,7 @@ impl RealmState {
                 context.revoke_api_tokens();
             }
         }
+        context.raise_to_floor();
         Ok(node)
     }
 
@@ -205,7 +212,7 @@ impl ApplyContext<'_> {
 
     pub(super) fn void_after_rollback(&mut self, keep_api_tokens: bool) {
         self.audit(AuditEvent::RollbackVoided, None);
-        if self.state.level >= FeatureLevel::ELEVENTH {
+        if self.state.records_accepted_rollbacks() {
             let at = self.state.rollback_accepted_at.map_or(self.at, |last| self.at.max(last.plus(Span(1))));
             *self.state.edit().rollback_accepted_at() = Some(at);
         }

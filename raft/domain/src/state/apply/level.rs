@@ -1,4 +1,4 @@
-//! Raises the feature level.
+//! Raises the feature level, and migrates the state to it.
 
 use super::ApplyContext;
 use crate::state::audit::AuditEvent;
@@ -7,7 +7,17 @@ use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use std::collections::BTreeSet;
 
-impl ApplyContext<'_> {
+type Migration<'a> = fn(&mut ApplyContext<'a>);
+
+impl<'a> ApplyContext<'a> {
+    /// What the raise to a level changes in the state, in this order. Logs replay it, so a released row never changes.
+    const RAISES: [(FeatureLevel, Migration<'a>); 4] = [
+        (FeatureLevel::NINTH, Self::mark_audited_removals),
+        (FeatureLevel::TENTH, Self::store_inferred_suspensions),
+        (FeatureLevel::ELEVENTH, Self::store_token_roots),
+        (FeatureLevel::ELEVENTH, Self::revoke_lost_tokens),
+    ];
+
     pub(super) fn raise_level(
         &mut self,
         from: FeatureLevel,
@@ -21,19 +31,24 @@ impl ApplyContext<'_> {
         if from != level || to != level.next() || !all_confirmed {
             return Err(Rejection::ConditionFailed { current: Some(level.number().into()) });
         }
+        self.raise_by_one();
+        Ok(CommandEffect::Done)
+    }
+
+    /// For the founder of an epoch, which is the only node.
+    pub(super) fn raise_to_floor(&mut self) {
+        while self.state.is_below_floor() {
+            self.raise_by_one();
+        }
+    }
+
+    fn raise_by_one(&mut self) {
+        let to = self.state.level.next();
         *self.state.edit().level() = to;
-        if to == FeatureLevel::NINTH {
-            self.mark_audited_removals();
-        }
-        if to == FeatureLevel::TENTH {
-            self.store_inferred_suspensions();
-        }
-        if to == FeatureLevel::ELEVENTH {
-            self.store_token_roots();
-            self.revoke_lost_tokens();
+        for (_, migrate) in Self::RAISES.into_iter().filter(|(level, _)| *level == to) {
+            migrate(self);
         }
         self.record_directories();
         self.audit(AuditEvent::LevelRaised(to), None);
-        Ok(CommandEffect::Done)
     }
 }

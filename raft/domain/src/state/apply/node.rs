@@ -15,7 +15,7 @@ impl ApplyContext<'_> {
         if self.state.realm.is_some() {
             return Err(Rejection::RealmExists);
         }
-        let problems = new.config.invalid_fields(self.state.level);
+        let problems = new.config.invalid_fields(self.validation_rules());
         if !problems.is_empty() {
             return Err(self.config_rejection(problems));
         }

@@ -6,7 +6,6 @@ use crate::state::audit::AuditEvent;
 use crate::state::instance::NodeRole;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::placement::{Placement, PlacementChange, Zone};
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
 
@@ -32,15 +31,9 @@ impl RealmState {
         self.placements.iter().find(|(_, placement)| placement.standby).map(|(node, _)| *node)
     }
 
-    /// Sets the zone of an epoch's founder before it starts. Returns false if the feature level has no zones.
-    #[must_use]
-    pub fn place_founder(&mut self, node: NodeId, zone: Zone, at: Timestamp) -> bool {
-        if self.level < FeatureLevel::NINTH {
-            return false;
-        }
-        let mut context = ApplyContext::offline(self, node, at);
-        context.change_placement(node, PlacementChange::Zone(zone));
-        true
+    /// Sets the zone of an epoch's founder before it starts.
+    pub fn place_founder(&mut self, node: NodeId, zone: Zone, at: Timestamp) {
+        ApplyContext::offline(self, node, at).change_placement(node, PlacementChange::Zone(zone));
     }
 }
 

@@ -7,7 +7,6 @@ use crate::authentication::objection::NewObjection;
 use crate::authentication::passcode::{HelpdeskPasscode, NewLink};
 use crate::state::approval::ApprovalChange;
 use crate::types::document::JsonDocument;
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -34,14 +33,9 @@ pub enum GrantStep {
 }
 
 impl GrantStep {
-    /// Below feature level 10 the basis cannot be stored.
     #[must_use]
-    pub fn into_action(self, basis: Basis, level: FeatureLevel) -> Action {
-        let subject = basis.user.person;
-        if level < FeatureLevel::TENTH {
-            return self.without_basis(subject);
-        }
-        Action::Trust(subject, Box::new(TrustChange::Grant(self, JsonDocument(basis))))
+    pub fn into_action(self, basis: Basis) -> Action {
+        Action::Trust(basis.user.person, Box::new(TrustChange::Grant(self, JsonDocument(basis))))
     }
 
     pub(crate) fn without_basis(self, subject: KeyedHash) -> Action {

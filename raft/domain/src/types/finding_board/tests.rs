@@ -1,7 +1,7 @@
 //! Tests of the board.
 
 use super::*;
-use crate::types::finding::{Effect, FULL_DISK_IMPACT, Severity};
+use crate::types::finding::Severity;
 use crate::types::health_report::MAX_REPORT_BYTES;
 
 const NOW: Timestamp = Timestamp(1000);
@@ -29,23 +29,6 @@ fn failures_count_by_user_across_nodes_until_one_of_those_users_passes() {
     second.receive(NodeId(1), first.response());
     second.judge_streaks(NOW);
     assert!(second.list().is_empty());
-}
-
-#[test]
-fn the_sentences_of_the_release_before_keep_their_effects() {
-    let with_impact = |code, impact: &str| Finding { impact: impact.to_owned(), ..finding(code) };
-    for (older, effect) in [
-        (with_impact(FindingCode::DiskLow, FULL_DISK_IMPACT), Effect::StopsWrites),
-        (finding(FindingCode::MailFailing).about("outbox"), Effect::StopsEmailCodes),
-        (with_impact(FindingCode::MailFailing, "These emails are late.").about("outbox"), Effect::None),
-        (finding(FindingCode::ProviderFailing), Effect::StopsSome),
-        (with_impact(FindingCode::ProviderFailing, "Few users are affected so far."), Effect::None),
-        (finding(FindingCode::ResetsRefused).with_severity(Severity::Bad), Effect::StopsSome),
-    ] {
-        let board = FindingBoard::default();
-        board.receive(NodeId(2), board_with(vec![older]).response());
-        assert_eq!(board.list()[0].effect(), effect);
-    }
 }
 
 fn board_with(findings: Vec<Finding>) -> FindingBoard {

@@ -17,7 +17,6 @@ use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 pub(super) enum AddressStore {
@@ -79,8 +78,7 @@ pub(super) async fn remove_credential(
 
 /// Whether the guard asks this user for more than the password.
 pub(super) fn is_guarded(context: &RunContext<'_>) -> bool {
-    let state = context.app.ports.consensus.local_state();
-    state.level() >= FeatureLevel::NINTH && state.ever_had_factor(context.subject())
+    context.app.ports.consensus.local_state().ever_had_factor(context.subject())
 }
 
 /// The person's profile as the directory has it now.

@@ -97,7 +97,7 @@ impl<'s> MethodOverview<'s> {
             may_have_lost_device,
             password_follows,
             has_just_added: context.progress.activity_state.credential_added,
-            merges_pages: context.merges_pages(),
+            merges_pages: context.is_in_browser(),
             ability: None,
         })
     }

@@ -20,7 +20,6 @@ use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, RegistrableMethod,
     RegistrationGoal,
 };
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -99,7 +98,6 @@ pub(super) struct PlannedWorkflow {
 pub(super) fn plan_workflows(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<PlannedWorkflow> {
     let mut planned = Vec::new();
@@ -109,7 +107,7 @@ pub(super) fn plan_workflows(
         planned.extend(open.map(|workflow| PlannedWorkflow {
             name: workflow.display_name().to_owned(),
             notices: workflow.notices.unwrap_or(policy.notices),
-            steps: after_passcode::plan_after_passcode(config, policy, workflow, location, level, now),
+            steps: after_passcode::plan_after_passcode(config, policy, workflow, location, now),
             location,
             allows_first_registration: policy.safeguards.allows_first_registration(location, now),
         }));
@@ -120,7 +118,6 @@ pub(super) fn plan_workflows(
 pub(super) struct AttackScenario<'c> {
     pub(super) config: &'c RealmConfig,
     pub(super) policy: &'c ManagementPolicy,
-    pub(super) level: FeatureLevel,
     pub(super) goal: AttackGoal,
     pub(super) victim: Victim,
     pub(super) workflows: &'c [PlannedWorkflow],
@@ -319,10 +316,9 @@ impl<'c> AttackScenario<'c> {
             .any(|gain| matches!(gain, AttackGain::RegisteredMethod(method) if method.credential_kind() == Some(kind)))
     }
 
-    /// As `methods/factor_status.rs` decides it. Below level 9 the realm cannot record that a user had a factor.
-    fn never_had_factor(&self, attacker: &AttackerState<'_>) -> bool {
-        let is_forgotten = attacker.has_removed_credentials() && self.level < FeatureLevel::NINTH;
-        self.victim.external.is_empty() && (self.victim.registered.is_empty() || is_forgotten)
+    /// As `methods/factor_status.rs` decides it.
+    fn never_had_factor(&self) -> bool {
+        self.victim.external.is_empty() && self.victim.registered.is_empty()
     }
 
     /// Whether the attacker may change the user's methods without a passcode.
@@ -330,7 +326,7 @@ impl<'c> AttackScenario<'c> {
         let Victim { traits, registered, external } = &self.victim;
         let needs_passcode =
             traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
-        (self.never_had_factor(attacker) && !needs_passcode && may_register_first)
+        (self.never_had_factor() && !needs_passcode && may_register_first)
             || attacker.has_own_factor()
             || registered
                 .iter()
@@ -393,7 +389,7 @@ impl<'c> AttackScenario<'c> {
             return true;
         }
         // The attacker can register after the answers, so their own factor does not fade them.
-        self.never_had_factor(attacker)
+        self.never_had_factor()
             && self.meets_requirement(choice, |method| method.factor().is_none() && passes(method))
     }
 

@@ -6,7 +6,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc::Date;
 
@@ -60,7 +59,7 @@ impl Remedy {
     pub(super) fn apply(self, config: &RealmConfig, now: Timestamp) -> RealmConfig {
         let mut next = config.clone();
         if let Self::Safeguard(safeguard) = self {
-            safeguard.turn_on(&mut next, now, FeatureLevel::CURRENT);
+            safeguard.turn_on(&mut next, now);
         }
         for policy in &mut next.policies {
             // The analysis knows no single user, so a date stands for the end of their period.

@@ -7,7 +7,6 @@ use crate::configuration::merged_warnings::MergedWarnings;
 use crate::configuration::role::Role;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,12 +17,11 @@ pub fn add_new_paths(
     warnings: &mut MergedWarnings,
     current: &RealmConfig,
     next: &RealmConfig,
-    level: FeatureLevel,
     now: Timestamp,
 ) {
     let current = &without_removed_roles(current, next);
-    let mut old_analysis = AttackPathAnalysis::new(current, level, now);
-    let mut new_analysis = AttackPathAnalysis::new(next, level, now);
+    let mut old_analysis = AttackPathAnalysis::new(current, now);
+    let mut new_analysis = AttackPathAnalysis::new(next, now);
     let mut search = AssignmentSearch::default();
     let (mut warned, mut sentences) = (BTreeSet::new(), BTreeMap::new());
     for class in &distinct_classes(current, next) {

@@ -131,7 +131,7 @@ impl AttackPathAnalysis<'_> {
         for remedy in Remedy::all() {
             let config = remedy.apply(self.config, self.now);
             let Some(policy) = config.policy(id) else { break };
-            let mut trial = AttackPathAnalysis::new(&config, self.level, self.now.plus(REMEDY_HORIZON));
+            let mut trial = AttackPathAnalysis::new(&config, self.now.plus(REMEDY_HORIZON));
             let staff = trial.served_staff(policy);
             for ((account, path), slot) in paths.iter().zip(&mut found).filter(|(_, slot)| slot.is_none()) {
                 trial.limit_assets(path.needs.iter().copied().collect());

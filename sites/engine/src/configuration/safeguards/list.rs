@@ -12,7 +12,6 @@ use passquorum_domain::policy::safeguards::{ApproverKind, Safeguards};
 use passquorum_domain::policy::workflow::{
     Factor, MethodStrength, PrivilegedRequirement, ProofRequirement, WorkflowKind,
 };
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 
 pub const REGISTRATION_DEADLINE: &str = "registration-deadline";
@@ -81,10 +80,8 @@ pub(super) const SAFEGUARDS: [Safeguard; 21] = [
         title: "Registration deadline",
         effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password. Without a deadline, a stolen password can register for a user who never did.",
         prerequisites: &[Prerequisite::Factors, Prerequisite::Passcodes],
-        edit: SafeguardEdit::EachPolicy(|policy, defaults| {
-            if defaults.level < FeatureLevel::TENTH {
-                policy.safeguards.registration_until.get_or_insert(defaults.deadline);
-            } else if policy.safeguards.registration_until.is_none() {
+        edit: SafeguardEdit::EachPolicy(|policy, _| {
+            if policy.safeguards.registration_until.is_none() {
                 policy.safeguards.registration_days.get_or_insert(GRACE_DAYS);
             }
         }),

@@ -55,7 +55,7 @@ pub enum SignInResponse {
     Step { run: String, step: StepJson, other_methods: Vec<MethodOption> },
 }
 
-/// An operator who needs a second factor is refused, as programs of earlier releases expect. The refusal has the run for it.
+/// An operator who needs a second factor is refused. The refusal has the run for it.
 pub async fn sign_in(
     app: &App,
     visitor: &Visitor,

@@ -9,7 +9,6 @@ use passquorum_domain::ports::{ServiceError, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::HostPort;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::radius::{
     self, RadiusEndpoint, RadiusError, RadiusRequest, RadiusResponse, RadiusResponseCode,
@@ -121,7 +120,7 @@ async fn probe_with_decoy(
         // Some servers challenge every name, or ignore those that they do not know.
         Ok(RadiusResponseCode::Challenge) | Err(_) => was_open,
     };
-    if fails_open != was_open && ports.has_level(FeatureLevel::EIGHTH) {
+    if fails_open != was_open {
         let action = Action::NoteRadiusServer { address: server.address.clone(), fails_open };
         if let Err(error) = ports.commit(Actor::Realm, action).await {
             tracing::warn!(failure = %error, fails_open, "could not record what a RADIUS server says to a decoy");

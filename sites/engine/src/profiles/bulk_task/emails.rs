@@ -6,36 +6,23 @@ use crate::methods::credential_emails;
 use crate::ports::Ports;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::email::QueuedEmail;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::bulk_task::{
-    BulkMeasures, BulkPlan, BulkStep, BulkTask, RemovalNotice, UserIndexes,
-};
+use passquorum_domain::state::bulk_task::{BulkMeasures, BulkPlan, BulkStep, BulkTask, RemovalNotice};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::TaskAdvance;
 use passquorum_domain::types::ids::{BulkTaskId, ConnectionId};
-use std::collections::BTreeMap;
-
-/// The users who wait for their email below feature level 9, where only the leader's memory has them.
-pub(crate) type EmailBacklog = BTreeMap<BulkTaskId, UserIndexes>;
 
 /// Queues the next emails of one task, and returns whether it could.
-pub(super) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut EmailBacklog) -> bool {
-    backlog.retain(|id, pending| !pending.is_empty() && state.bulk_task(*id).is_some());
+pub(super) async fn advance(ports: &Ports, state: &RealmState) -> bool {
     if !state.has_room_for_task_emails(TaskAdvance::MAX_EMAILS) {
         return false;
     }
-    let tasks: Vec<_> = state.bulk_tasks().collect();
+    let tasks: Vec<_> = state.bulk_tasks().filter(|(_, task)| !task.unnotified.is_empty()).collect();
     for (id, task) in tasks {
         let emails = TaskEmails { ports, state, id, task };
-        let result = match backlog.get_mut(&id) {
-            Some(pending) => emails.queue_from_memory(pending).await,
-            None if task.unnotified.is_empty() => continue,
-            None => emails.queue_from_state().await,
-        };
-        match result {
+        match emails.queue_batch().await {
             Ok(()) => return true,
             Err(error) => {
                 tracing::warn!(task = %id, failure = %error, "cannot queue the emails of a bulk task now; trying again");
@@ -74,35 +61,13 @@ struct TaskEmails<'a> {
 }
 
 impl TaskEmails<'_> {
-    async fn queue_from_state(&self) -> Result<(), AppError> {
-        let step = BulkStep::Notify(self.compose_batch(&self.task.unnotified).await?);
-        self.ports.commit(Actor::Realm, Action::BulkTask { id: self.id, step }).await.map(drop)
-    }
-
-    async fn queue_from_memory(&self, pending: &mut UserIndexes) -> Result<(), AppError> {
-        let notices = self.compose_batch(pending).await?;
-        let not_after = self.ports.now().plus(QueuedEmail::MAX_LIFETIME);
-        for RemovalNotice { index, subject, email } in notices {
-            if let Some(email) = email {
-                let action = Action::QueueMail {
-                    id: email.id,
-                    subject: Some(subject),
-                    content: email.content,
-                    not_after,
-                };
-                self.ports.commit(Actor::Realm, action).await?;
-            }
-            pending.remove(index);
-        }
-        Ok(())
-    }
-
-    async fn compose_batch(&self, pending: &UserIndexes) -> Result<Vec<RemovalNotice>, AppError> {
+    async fn queue_batch(&self) -> Result<(), AppError> {
         let guids = open_users(self.ports, self.state, self.id)?;
-        let next: Vec<u32> = pending.iter().take(TaskAdvance::MAX_EMAILS).collect();
+        let next: Vec<u32> = self.task.unnotified.iter().take(TaskAdvance::MAX_EMAILS).collect();
         let notices =
             stream::iter(next).map(|index| self.compose_notice(&guids, index)).buffered(CONCURRENT_USERS);
-        notices.try_collect().await
+        let step = BulkStep::Notify(notices.try_collect().await?);
+        self.ports.commit(Actor::Realm, Action::BulkTask { id: self.id, step }).await.map(drop)
     }
 
     async fn compose_notice(&self, guids: &[ObjectGuid], index: u32) -> Result<RemovalNotice, AppError> {

@@ -3,7 +3,7 @@
 //! The changes in the directory have no tickets. A new leader repeats those whose results were not committed: after a breach, a second
 //! forced change does less harm than none.
 
-use super::emails::{self, EmailBacklog};
+use super::emails;
 use super::{CONCURRENT_USERS, open_users, user_ref};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
@@ -19,7 +19,6 @@ use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask, UserRe
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::BulkTaskId;
 use std::sync::Arc;
 
@@ -27,13 +26,13 @@ use std::sync::Arc;
 const BATCH_SIZE: usize = 24;
 
 /// Takes one step of one task, and returns whether it could. Changes of the state come first, then the oldest task, then emails.
-pub(crate) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut EmailBacklog) -> bool {
+pub(crate) async fn advance(ports: &Ports, state: &RealmState) -> bool {
     let mut running: Vec<_> =
         state.bulk_tasks().filter(|(_, task)| task.status(ports.now()) == BulkStatus::Running).collect();
     running.sort_by_key(|(_, task)| (task.taken == task.plan.users, task.requested.at));
     for (id, task) in running {
         let worker = BulkWorker { ports, state, id, task };
-        match worker.run_step(backlog).await {
+        match worker.run_step().await {
             Ok(()) => return true,
             // Another node continues the task, or an administrator has stopped it.
             Err(error) if error.code == ErrorCode::ConditionFailed => {}
@@ -45,7 +44,7 @@ pub(crate) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut Ema
             }
         }
     }
-    emails::advance(ports, state, backlog).await
+    emails::advance(ports, state).await
 }
 
 struct BulkWorker<'a> {
@@ -78,7 +77,7 @@ impl BulkWorker<'_> {
         self.ports.commit_with_detail(actor, action, detail).await.map(drop)
     }
 
-    async fn run_step(&self, backlog: &mut EmailBacklog) -> Result<(), AppError> {
+    async fn run_step(&self) -> Result<(), AppError> {
         let BulkTask { plan, taken, done, .. } = *self.task;
         let from = if taken < plan.users { taken } else { done };
         let guids = open_users(self.ports, self.state, self.id)?;
@@ -87,15 +86,7 @@ impl BulkWorker<'_> {
             let subjects =
                 batch.iter().map(|guid| users::subject(self.ports, &user_ref(plan.connection, *guid)));
             let subjects = subjects.collect::<Result<Vec<_>, _>>()?;
-            self.commit(BulkStep::Take { from, subjects: subjects.clone() }).await?;
-            if plan.measures.removes_credentials() && self.state.level() < FeatureLevel::NINTH {
-                for (index, subject) in (from..plan.users).zip(subjects) {
-                    if self.state.credentials(subject).next().is_some() {
-                        backlog.entry(self.id).or_default().insert(index);
-                    }
-                }
-            }
-            return Ok(());
+            return self.commit(BulkStep::Take { from, subjects }).await;
         }
         let results = stream::iter(batch).map(|guid| self.apply_to_user(guid)).buffered(CONCURRENT_USERS);
         self.commit(BulkStep::Finish { from, results: results.try_collect().await? }).await

@@ -249,7 +249,6 @@ async fn hash_answers(
     salts.iter_mut().for_each(|salt| context.ports.entropy.fill(salt));
     let mut salts = salts.into_iter();
     let cost = *cost;
-    let level = context.ports.consensus.local_state().level();
-    let register = move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
+    let register = move || QaProfile::from_answers(answers, cost, || salts.next().unwrap_or_default());
     Ok(hasher.run(register).await??)
 }

@@ -6,16 +6,15 @@ use crate::error::AppError;
 use crate::offline;
 use crate::offline::spelling::SpelledResponse;
 use crate::run::{self, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
-use crate::self_service::outcome::RetryForm;
-use crate::self_service::run_page::{PageContent, ProofKind, TimeLeft};
-use crate::self_service::{CurrentStep, RunSummary, StepState, approval, call, confirmation, steps, systems};
+use crate::self_service::outcome::{EndPage, RetryForm};
+use crate::self_service::run_page::{PageContent, ProofKind, RunPage, TimeLeft, progress_bar};
+use crate::self_service::{CurrentStep, RunSummary, approval, call, confirmation, steps, systems};
 use crate::visitor::step_form::Paragraph;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::policy::workflow::{Activity, RegistrationGoal, WorkflowKind};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_offline::code::ResponseCode;
@@ -54,12 +53,15 @@ impl Engine {
         let (state, consistency) = self.read_page_state(progress).await?;
         let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
         let texts = self.texts_in(run_config.language());
-        let step = match progress.outcome {
-            Some(outcome) => StepState::Ended(outcome),
+        let rejected_form = progress.activity_state.rejected_form.as_ref();
+        let rejected = rejected_form.map(|rejected| rejected.problems.clone()).unwrap_or_default();
+        let mut run = RunSummary::new(progress, &run_config, String::new());
+        let last = run.activities.len().saturating_add(1);
+        let (mut content, current) = match progress.outcome {
+            Some(outcome) => (PageContent::End(EndPage::new(&run, outcome, &texts)), last),
             None => {
                 run_config.check_not_locked(progress)?;
-                let rejected = progress.activity_state.rejected_form.as_ref();
-                let last_input = rejected.map(|rejected| FormData::from(rejected.entered.clone()));
+                let last_input = rejected_form.map(|rejected| FormData::from(rejected.entered.clone()));
                 let render = steps::show(
                     &self.0,
                     &run_config,
@@ -68,37 +70,30 @@ impl Engine {
                     form.or(last_input.as_ref()),
                     &texts,
                 );
-                let view = self.with_timing_guard(&run_config, progress, render).await;
-                let view = view.map_err(|error| run_config.reword_error(progress, error))?;
-                StepState::Open { view, csrf: self.derive_csrf_token(visitor)? }
+                let form = self.with_timing_guard(&run_config, progress, render).await;
+                let step = PageContent::Step {
+                    form: form.map_err(|error| run_config.reword_error(progress, error))?,
+                    problems: rejected.clone(),
+                    csrf: self.derive_csrf_token(visitor)?,
+                    proof: run.activities.get(run.position).and_then(ProofKind::for_activity),
+                };
+                (step, run.position.saturating_add(1).min(last))
             }
         };
-        let user_name = display_name(&self.0, &run_config, progress).await;
-        let current = CurrentStep { run: RunSummary::new(progress, &run_config, user_name), step };
-        if !self.0.ports.has_level(FeatureLevel::SEVENTH) {
-            return Ok(Box::new(current));
-        }
-        let run = RunSummary { activities: Vec::new(), ..current.run.clone() };
-        let rejected = progress
-            .activity_state
-            .rejected_form
-            .as_ref()
-            .map(|rejected| rejected.problems.clone())
-            .unwrap_or_default();
-        let mut page = current.into_page(&texts)?;
-        page.time_left = self.0.ports.has_level(FeatureLevel::TENTH).then(|| TimeLeft {
+        run.user_name = display_name(&self.0, &run_config, progress).await;
+        let time_left = Some(TimeLeft {
             minutes: deadline.since(self.0.ports.now()).0.saturating_add(30_000) / 60_000,
             can_extend: deadline < progress.expires,
         });
-        match &mut page.content {
-            PageContent::Step { form, problems, proof, .. } => {
+        match &mut content {
+            PageContent::Step { form, proof, .. } => {
                 if !run_config.is_authenticated(progress) && is_closed_to_some(&run_config, progress, visitor)
                 {
                     form.notes.push(Paragraph::muted([texts.text("task-inside-for-some")]));
                 }
                 let is_confirming =
                     matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
-                (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
+                *proof = proof.or(is_confirming.then_some(ProofKind::Other));
             }
             PageContent::End(end) if progress.consent == Some(run::ConsentPurpose::Approval) => {
                 approval::describe_decision(progress, &texts, end);
@@ -133,9 +128,8 @@ impl Engine {
                 }
             }
         }
-        // A node that does not know the activity can draw this.
-        let step = StepState::Localized(serde_json::to_string(&page).map_err(AppError::internal)?);
-        Ok(Box::new(CurrentStep { run, step }))
+        let page = RunPage { bar: progress_bar(&run.activities, current, &texts), content, time_left };
+        CurrentStep::new(run, &page).map(Box::new)
     }
 
     /// The response for the user's computer. The last page shows it.

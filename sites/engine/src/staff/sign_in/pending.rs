@@ -144,7 +144,6 @@ impl PendingSignIn {
         pending.filter(|pending| pending.site == site).ok_or_else(expired_error)
     }
 
-    /// Below feature level 10 a replacement of recovery codes revokes every proof but those of the run that made it.
     fn run_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         let data = [b"passquorum sign-in: ".as_slice(), self.id.as_bytes()].concat();
         Ok(SessionId(ports.vault.keyed_hash(KeyPurpose::Session, &data)?))

@@ -10,7 +10,6 @@ use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// Adds the claimed groups that have a role. Earlier ones stay, since another issuer may still claim them.
 pub(crate) async fn remember(
@@ -20,7 +19,7 @@ pub(crate) async fn remember(
     claimed: &[RoleScope],
 ) -> Result<(), AppError> {
     let staff = staff_groups(config);
-    if !ports.has_level(FeatureLevel::NINTH) || !claimed.iter().any(|group| is_among(group, &staff)) {
+    if !claimed.iter().any(|group| is_among(group, &staff)) {
         return Ok(());
     }
     let mut groups = Vec::new();

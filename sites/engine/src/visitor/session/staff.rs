@@ -1,7 +1,6 @@
 //! The sessions of administrators and operators on the Admin and Helpdesk sites.
 //!
-//! Invariant: an ended session opens on no node, however often its cookie was copied. The id of a session is a hash of its sealed value, so
-//! sessions from feature level 6 can be ended too.
+//! Invariant: an ended session opens on no node, however often its cookie was copied. The id of a session is a hash of its sealed value.
 
 use super::{BrowserId, SealedCookie, decode_sealed};
 use crate::error::AppError;
@@ -16,7 +15,6 @@ use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -155,11 +153,9 @@ impl StaffSession {
             .is_some_and(|proof| proof.second_factor.is_some() || proof.method == SignInMethod::Passkey)
     }
 
-    /// Whether the user has proved who they are within this span. Always true before feature level 7, since nodes of feature level 6
-    /// create sessions without a time.
+    /// Whether the user has proved who they are within this span.
     pub fn is_fresh(&self, ports: &Ports, max_age: Span) -> bool {
-        ports.consensus.local_state().level() < FeatureLevel::SEVENTH
-            || self.proof.as_ref().is_some_and(|proof| ports.now().since(proof.at) < max_age)
+        self.proof.as_ref().is_some_and(|proof| ports.now().since(proof.at) < max_age)
     }
 
     /// The value of the session cookie for a browser, valid for [`STAFF_SESSION_TTL`].
@@ -205,12 +201,10 @@ impl StaffSession {
         self.proof.iter().filter_map(|proof| proof.passed.clone()).chain(issuer).collect()
     }
 
-    /// Ends a session on every node. Before feature level 7 this does nothing, and the browser can only drop the cookie.
+    /// Ends a session on every node.
     pub async fn end(&self, ports: &Ports, cookie: &str, reason: &str) -> Result<(), AppError> {
         let Some(session) = session_id(ports, cookie) else { return Ok(()) };
-        if ports.consensus.local_state().level() < FeatureLevel::SEVENTH {
-            return Ok(());
-        }
+
         let site = self.site;
         let until = ports.now().plus(STAFF_SESSION_TTL);
         let action = Action::EndSession { session, site, subject: Some(self.subject), until };

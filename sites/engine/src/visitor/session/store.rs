@@ -2,7 +2,7 @@
 //! a reference: the time at which the realm forgets the value, and its id.
 //!
 //! The cookies of staff are always stored, and that of a run if it is longer than usual. A stored value still opens only for its own
-//! browser. If it cannot be stored, as below feature level 8, the cookie carries it whole.
+//! browser. If it cannot be stored, the cookie carries it whole.
 
 use super::{SealedCookie, decode_sealed};
 use crate::error::AppError;
@@ -13,7 +13,6 @@ use passquorum_domain::authentication::session::{CookieId, StoredCookie};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 
@@ -27,8 +26,7 @@ pub async fn store_if_long(
     sealed_value: String,
     until: Timestamp,
 ) -> String {
-    let is_long =
-        |length| length > kind.padded_len() + SEAL_OVERHEAD_BYTES && ports.has_level(FeatureLevel::EIGHTH);
+    let is_long = |length| length > kind.padded_len() + SEAL_OVERHEAD_BYTES;
     let Some(content) = decode_sealed(&sealed_value).filter(|content| is_long(content.0.as_bytes().len()))
     else {
         return sealed_value;

@@ -5,7 +5,7 @@ use crate::helpdesk_tasks::by_method::{add_app, by_factors, next_code, take_meth
 use crate::helpdesk_tasks::by_number;
 
 fn realm() -> World {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, HelpdeskPolicy { another_way: true, ..by_factors() });
     take_methods(&world, 1);
     world

@@ -7,7 +7,7 @@ use crate::helpdesk_tasks::by_method::{add_app, take_methods};
 #[tokio::test]
 async fn an_unlock_ends_suspensions_only_on_request() {
     for clears in [false, true] {
-        let world = World::raised();
+        let world = World::new();
         configure(&world, all());
         take_methods(&world, 1);
         add_app(&world, "alice").await;

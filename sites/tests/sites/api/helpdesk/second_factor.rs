@@ -13,7 +13,7 @@ async fn step(helpdesk: &HelpdeskClient, run: &Value, fields: Value) -> Answer {
 
 #[tokio::test]
 async fn an_operator_registers_an_app_and_signs_in_with_it_once_for_each_code() {
-    let mut helpdesk = HelpdeskClient::of(World::raised()).await;
+    let mut helpdesk = HelpdeskClient::of(World::new()).await;
     demand(helpdesk.world(), StaffRole::Helpdesk);
     let refused = helpdesk.sign_in("hilda", "Hilda-0ld-Secret").await.problem(403, "PQ-FORBIDDEN");
     let typed = passcode(helpdesk.world(), "hilda").await;

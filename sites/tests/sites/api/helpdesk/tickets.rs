@@ -24,7 +24,7 @@ fn is_audited(world: &World, ending: &str) -> bool {
 
 #[tokio::test]
 async fn a_ticket_number_is_audited_from_the_site_and_the_api() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice"), ("ticket", " INC-1 ")]).await;
@@ -43,7 +43,7 @@ async fn a_ticket_number_is_audited_from_the_site_and_the_api() {
 
 #[tokio::test]
 async fn another_change_in_progress_is_not_taken_for_a_repetition() {
-    let world = World::raised();
+    let world = World::new();
     configure(&world, all());
     let open = Action::OpenTicket {
         ticket: TicketId(Uuid::from_u128(9)),
@@ -61,7 +61,6 @@ async fn another_change_in_progress_is_not_taken_for_a_repetition() {
 #[tokio::test]
 async fn an_administrators_passcode_takes_a_ticket_number() {
     let api = Api::new();
-    api.world.raise();
     configure(&api.world, all());
     for (route, ticket) in [("passcode", "INC-1"), ("withdraw-passcode", "INC-2")] {
         let body = json!({ "name": "bob", "ticket": ticket }).to_string();

@@ -12,7 +12,6 @@ use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::history::History as _;
 use passquorum_domain::state::CellKey;
 use passquorum_domain::state::audit::{Actor, AuditEvent, verify_chain};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::audit::audit_text::history_entry;
@@ -81,7 +80,7 @@ async fn places_with_markers(scene: &Scene, account: &str, key: KeyedHash) -> BT
 
 #[tokio::test]
 async fn no_marker_of_an_erased_person_is_left() {
-    let mut scene = Scene::new(FeatureLevel::TENTH).await;
+    let mut scene = Scene::new().await;
     let snapshot = scene.snapshot();
     let mut left = BTreeSet::new();
     let mut is_sampled = sample(5);
@@ -121,7 +120,7 @@ async fn no_marker_of_an_erased_person_is_left() {
 
 #[tokio::test]
 async fn the_next_holder_of_a_name_loses_nothing() {
-    let scene = Scene::new(FeatureLevel::TENTH).await;
+    let scene = Scene::new().await;
     let world = &scene.world;
     let leaver = subject(world, "alice");
     take_census(&scene).await;
@@ -145,7 +144,7 @@ async fn the_next_holder_of_a_name_loses_nothing() {
 #[tokio::test]
 async fn holders_whom_no_census_saw_are_told_apart() {
     for erases_leaver in [true, false] {
-        let scene = Scene::new(FeatureLevel::TENTH).await;
+        let scene = Scene::new().await;
         let world = &scene.world;
         let show =
             async |name: &str| json_of(&assert_ok(scene.api("person/show", json!({ "name": name })).await));
@@ -184,7 +183,7 @@ async fn holders_whom_no_census_saw_are_told_apart() {
 async fn a_listing_that_outlasts_the_request_still_tells_deleted_from_renamed() {
     const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
     for is_deleted in [true, false] {
-        let scene = Scene::new(FeatureLevel::TENTH).await;
+        let scene = Scene::new().await;
         let world = &scene.world;
         let key = subject(world, "alice");
         take_census(&scene).await;
@@ -218,35 +217,33 @@ async fn the_review_says_what_the_erasure_removes_and_leaves() {
     fn rows(html: &str) -> BTreeSet<&str> {
         html.split("data-label=\"Data\">").skip(1).filter_map(|cell| cell.split('<').next()).collect()
     }
-    for level in [FeatureLevel::NINTH, FeatureLevel::TENTH] {
-        for is_deleted in [false, true] {
-            let scene = Scene::new(level).await;
-            let key = subject(&scene.world, "alice").to_hex();
-            sign_in(&mut scene.browser(), "admin", "alice", "A-Wrong-Guess").await;
-            take_census(&scene).await;
-            if is_deleted {
-                scene.world.directory.remove("alice");
-            }
-            let mut admin =
-                Session::open(&scene, Person::SecondAdministrator, StaffEntrance::Admin).await.browser;
-            admin.get(PAGE).await;
-            let review = admin.submit(PAGE, &[("name", key.as_str())]).await.html;
-            let result = admin.submit(PAGE, &[("name", key.as_str()), ("erase", "on")]).await.html;
+    for is_deleted in [false, true] {
+        let scene = Scene::new().await;
+        let key = subject(&scene.world, "alice").to_hex();
+        sign_in(&mut scene.browser(), "admin", "alice", "A-Wrong-Guess").await;
+        take_census(&scene).await;
+        if is_deleted {
+            scene.world.directory.remove("alice");
+        }
+        let mut admin =
+            Session::open(&scene, Person::SecondAdministrator, StaffEntrance::Admin).await.browser;
+        admin.get(PAGE).await;
+        let review = admin.submit(PAGE, &[("name", key.as_str())]).await.html;
+        let result = admin.submit(PAGE, &[("name", key.as_str()), ("erase", "on")]).await.html;
 
-            let (erased, kept) = review.split_once("<h3>What stays</h3>").unwrap();
-            assert!(erased.contains("Apps, passkeys") && kept.contains("Earlier backups"), "{review}");
-            assert!(rows(erased).is_disjoint(&rows(&result)), "{review}{result}");
-            assert!(rows(kept).is_subset(&rows(&result)), "{review}{result}");
-            for html in [&review, &result] {
-                assert_eq!(html.contains("still exists, and erasing does not disable it"), !is_deleted);
-            }
+        let (erased, kept) = review.split_once("<h3>What stays</h3>").unwrap();
+        assert!(erased.contains("Apps, passkeys") && kept.contains("Earlier backups"), "{review}");
+        assert!(rows(erased).is_disjoint(&rows(&result)), "{review}{result}");
+        assert!(rows(kept).is_subset(&rows(&result)), "{review}{result}");
+        for html in [&review, &result] {
+            assert_eq!(html.contains("still exists, and erasing does not disable it"), !is_deleted);
         }
     }
 }
 
 #[tokio::test]
 async fn a_mistyped_subject_is_reported() {
-    let scene = Scene::new(FeatureLevel::TENTH).await;
+    let scene = Scene::new().await;
     for (path, status) in [("person/erase", 404), ("history/erase", 200)] {
         let response = scene.api(path, json!({ "name": "ab".repeat(32) })).await;
         assert_eq!(response.status.as_u16(), status);
@@ -256,28 +253,26 @@ async fn a_mistyped_subject_is_reported() {
 
 #[tokio::test]
 async fn an_existing_account_keeps_its_protection() {
-    for level in [FeatureLevel::NINTH, FeatureLevel::TENTH] {
-        let scene = Scene::new(level).await;
-        let key = subject(&scene.world, "alice");
-        for (path, present, absent) in [
-            ("person/show", "history", "memberships"),
-            ("history/erase", "methods", "history"),
-            ("person/erase", "protection", "methods"),
-        ] {
-            // Without a census, only a list of all users shows that the account exists.
-            let report = json_of(&assert_ok(scene.api(path, json!({ "name": key.to_hex() })).await));
-            let lists =
-                |name: &str| report["places"].as_array().unwrap().iter().any(|place| place["place"] == name);
-            assert!(lists(present) && lists("backups") && !lists(absent), "{path}: {report}");
-        }
-        assert!(scene.world.consensus.state().had_factor(key));
+    let scene = Scene::new().await;
+    let key = subject(&scene.world, "alice");
+    for (path, present, absent) in [
+        ("person/show", "history", "memberships"),
+        ("history/erase", "methods", "history"),
+        ("person/erase", "protection", "methods"),
+    ] {
+        // Without a census, only a list of all users shows that the account exists.
+        let report = json_of(&assert_ok(scene.api(path, json!({ "name": key.to_hex() })).await));
+        let lists =
+            |name: &str| report["places"].as_array().unwrap().iter().any(|place| place["place"] == name);
+        assert!(lists(present) && lists("backups") && !lists(absent), "{path}: {report}");
     }
+    assert!(scene.world.consensus.state().had_factor(key));
 }
 
 #[tokio::test]
 async fn a_name_that_was_passed_on_is_erased_only_for_its_holders_time() {
     for (erased, kept) in [("alice.new", "alice: second"), ("alice", "alice: first")] {
-        let scene = Scene::new(FeatureLevel::TENTH).await;
+        let scene = Scene::new().await;
         let world = &scene.world;
         let search = async |note: &str| {
             take_census(&scene).await;
@@ -302,7 +297,7 @@ async fn a_name_that_was_passed_on_is_erased_only_for_its_holders_time() {
 #[tokio::test]
 async fn an_account_that_cannot_be_looked_up_loses_only_its_notes() {
     for is_history_down in [false, true] {
-        let scene = Scene::new(FeatureLevel::TENTH).await;
+        let scene = Scene::new().await;
         let world = &scene.world;
         let key = subject(world, "alice");
         take_census(&scene).await;
@@ -322,7 +317,7 @@ async fn an_account_that_cannot_be_looked_up_loses_only_its_notes() {
 
 #[tokio::test]
 async fn without_the_history_a_name_is_refused_with_the_command_that_works() {
-    let scene = Scene::new(FeatureLevel::TENTH).await;
+    let scene = Scene::new().await;
     scene.world.history.is_down.store(true, Ordering::SeqCst);
     let problem = json_of(&scene.api("history/erase", json!({ "name": "alice" })).await);
     let command = format!("passquorum user erase-history {}", subject(&scene.world, "alice").to_hex());

@@ -10,7 +10,7 @@ use crate::factors::{add_app, add_codes, reset};
 use crate::fakes::{FakeUser, World};
 use crate::guards::{edit_policy, set_steps};
 use crate::helpdesk_tasks::by_method::{by_factors, next_code, subject, take_methods};
-use crate::notify::{configure_email, letters};
+use crate::notify::{enable_email, letters};
 use crate::sign_in::second_factor::{configure, group};
 use axum::Router;
 use axum::body::Body;
@@ -25,8 +25,7 @@ use passquorum_domain::ports::{Clock as _, Vault as _};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
-use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{ApiTokenId, CredentialId, NodeId};
+use passquorum_domain::types::ids::{ApiTokenId, CredentialId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_factors::totp::TotpKey;
@@ -109,8 +108,8 @@ pub(super) struct Snapshot {
 }
 
 impl Scene {
-    pub(super) async fn new(level: FeatureLevel) -> Self {
-        let world = realm(level);
+    pub(super) async fn new() -> Self {
+        let world = realm();
         let node = world.node("n1");
         let mut scene = Self {
             world,
@@ -124,7 +123,7 @@ impl Scene {
         }
         scene.older_token = tokens::create_as_administrator(&scene).await;
         scene.world.clock.forward(Span::days(8));
-        configure_email(&scene.world, NoticeRecipients { user: true, administrators: false });
+        enable_email(&scene.world, NoticeRecipients { user: true, administrators: false });
         edit_policy(&scene.world, |policy| {
             policy.safeguards.objection_link = true;
             policy.first_password.enabled = true;
@@ -237,12 +236,9 @@ impl Scene {
     }
 }
 
-fn realm(level: FeatureLevel) -> World {
+fn realm() -> World {
     let world = World::new();
-    for from in (1..level.number()).map(FeatureLevel::from) {
-        let raise = Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] };
-        world.consensus.apply(raise).unwrap();
-    }
+
     hire(
         &world,
         [Person::NewEmployee, Person::SecondAdministrator].map(|person| person.account().to_owned()),

@@ -9,7 +9,6 @@ use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ApiTokenId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use serde_json::json;
@@ -74,7 +73,7 @@ pub(super) async fn works(scene: &Scene, token: &str) -> bool {
 
 #[tokio::test]
 async fn after_an_objection_the_users_page_names_revoked_and_remaining_tokens() {
-    let scene = Scene::new(FeatureLevel::CURRENT).await;
+    let scene = Scene::new().await;
     let disputed = id_of(&create_as_administrator(&scene).await);
     let grant = Row::OlderToken.grant(&scene).await;
     assert!(Event::Objection.play(&scene, Person::Administrator, grant).await);

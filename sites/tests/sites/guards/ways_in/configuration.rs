@@ -16,7 +16,6 @@ use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
@@ -74,7 +73,7 @@ pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestam
 }
 
 pub(super) fn recommend(config: &mut RealmConfig, now: Timestamp) {
-    let context = PlanContext { level: FeatureLevel::CURRENT, now, keeps_administrator: true };
+    let context = PlanContext { now, keeps_administrator: true };
     *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
 }
 

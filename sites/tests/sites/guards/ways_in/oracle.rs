@@ -80,7 +80,7 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Attac
 
     let has_namesake = scenario.owner == Person::Neighbour && scenario.has_equal_names;
     let staff = !matches!(scenario.standing, VictimStanding::Ordinary | VictimStanding::Protected);
-    let mut analysis = AttackPathAnalysis::new(config, state.level(), testbed.world.clock.now());
+    let mut analysis = AttackPathAnalysis::new(config, testbed.world.clock.now());
     let mut find_way = |has_factor| {
         analysis.paths(policy, AccountKind { staff, has_factor }).into_iter().find(|path| {
             match &path.through {

@@ -82,7 +82,7 @@ pub(super) struct Testbed {
 impl Testbed {
     /// Also returns the credentials of the person whose assets the attacker has.
     pub(super) async fn build(scenario: &Scenario) -> (Self, CredentialSecrets) {
-        let world = World::raised();
+        let world = World::new();
         enable_email(&world, NoticeRecipients::default());
         connect(&world, SECOND, "OTHER", "DC=other");
         let services = add_services(&world);

@@ -3,7 +3,6 @@
 use super::*;
 use crate::daily_tasks::send_all;
 use crate::factors::{add_codes, press, reset};
-use crate::helpdesk_tasks::levels::raise_to;
 use crate::services::{play, proof};
 use crate::sign_in::enrolment::passcode;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD, demand, is_in};
@@ -79,8 +78,8 @@ async fn call_api(browser: &mut Browser, operation: &str, body: Value) -> Value 
 }
 
 impl Account {
-    async fn new(level: u32, kind: Kind) -> Self {
-        let world = realm_at(level, all());
+    async fn new(kind: Kind) -> Self {
+        let world = realm(all());
         let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
         let key = if kind == Kind::App { Some(add_app(&world, "alice").await) } else { None };
         let step = match kind {
@@ -182,51 +181,48 @@ impl Account {
 
 #[tokio::test(start_paused = true)]
 async fn a_used_or_added_method_resets_nowhere_until_it_is_cleared() {
-    for (kind, is_used, levels) in [
-        (Kind::App, false, &LEVELS[..]),
-        (Kind::App, true, &LEVELS),
-        (Kind::Answers, false, &LEVELS),
-        (Kind::Answers, true, &[10]),
-        (Kind::Address, false, &LEVELS),
-        (Kind::Address, true, &[10]),
-        (Kind::Radius, true, &[10]),
+    for (kind, is_used) in [
+        (Kind::App, false),
+        (Kind::App, true),
+        (Kind::Answers, false),
+        (Kind::Answers, true),
+        (Kind::Address, false),
+        (Kind::Address, true),
+        (Kind::Radius, true),
     ] {
-        for &level in levels {
-            let case = format!("{kind:?} at level {level}, used: {is_used}");
-            let account = Account::new(level, kind).await;
-            let world = &account.world;
-            let check = async |expected: bool| {
-                for entrance in [Entrance::Voter, Entrance::Dmz, Entrance::Api] {
-                    assert_eq!(account.works(entrance).await, expected, "{case}");
-                }
-            };
-            if is_used {
-                world.clock.forward(Span::hours(2));
-                assert!(account.resets(Entrance::Voter, NEW).await, "{case}");
+        let case = format!("{kind:?}, used: {is_used}");
+        let account = Account::new(kind).await;
+        let world = &account.world;
+        let check = async |expected: bool| {
+            for entrance in [Entrance::Voter, Entrance::Dmz, Entrance::Api] {
+                assert_eq!(account.works(entrance).await, expected, "{case}");
             }
-            object(world).await;
-            wait(world, Span::days(1)).await;
-            check(false).await;
-            raise_to(world, 10);
-            wait(world, Span::days(8)).await;
-            assert!(!account.works(Entrance::Voter).await, "{case}");
-            assert_eq!(approval::restored(world), world.consensus.state());
-            act(
-                &mut hilda(world).await,
-                "/helpdesk/unlock",
-                &named(world, "alice", "1"),
-                &[("objection", "clear")],
-            )
-            .await;
-            check(true).await;
+        };
+        if is_used {
+            world.clock.forward(Span::hours(2));
+            assert!(account.resets(Entrance::Voter, NEW).await, "{case}");
         }
+        object(world).await;
+        wait(world, Span::days(1)).await;
+        check(false).await;
+        wait(world, Span::days(8)).await;
+        assert!(!account.works(Entrance::Voter).await, "{case}");
+        assert_eq!(approval::restored(world), world.consensus.state());
+        act(
+            &mut hilda(world).await,
+            "/helpdesk/unlock",
+            &named(world, "alice", "1"),
+            &[("objection", "clear")],
+        )
+        .await;
+        check(true).await;
     }
 }
 
 #[tokio::test]
 async fn a_suspended_app_signs_in_verifies_and_confirms_nothing() {
-    for (level, works) in [(9, true), (9, false), (10, true), (10, false)] {
-        let world = realm_at(level, by_factors());
+    for works in [true, false] {
+        let world = realm(by_factors());
         world.directory.edit("root", |user| user.record.email = Some("root@corp.example".into()));
         let key = add_app(&world, "root").await;
         demand(&world, StaffRole::Full);
@@ -238,12 +234,12 @@ async fn a_suspended_app_signs_in_verifies_and_confirms_nothing() {
         sign_in(&mut browser, "admin", "root", PASSWORD).await;
         browser.get(FACTOR).await;
         browser.submit(FACTOR, &[("code", &next_code(&world, &key))]).await;
-        assert_eq!(is_in(&mut browser).await, works, "{level}");
+        assert_eq!(is_in(&mut browser).await, works);
 
         let mut browser = at_methods(&world, "root").await;
         press(&mut browser, "confirm-app").await;
         browser.post(STEP, &[("code", &next_code(&world, &key))]).await;
-        assert_eq!(press(&mut browser, "add-app").await.html.contains("id=\"key\""), works, "{level}");
+        assert_eq!(press(&mut browser, "add-app").await.html.contains("id=\"key\""), works);
 
         send_all(&world);
         add_app(&world, "alice").await;
@@ -252,14 +248,14 @@ async fn a_suspended_app_signs_in_verifies_and_confirms_nothing() {
         }
         wait(&world, Span::days(1)).await;
         let page = send(&world, &mut hilda(&world).await, "alice", &[("method", "app")]).await;
-        assert_eq!(page.status.is_success(), works, "{level}");
+        assert_eq!(page.status.is_success(), works);
     }
 }
 
 #[tokio::test]
 async fn an_older_method_is_suspended_only_by_the_link_of_its_own_task() {
     for uses_earlier_link in [false, true] {
-        let account = Account::new(10, Kind::App).await;
+        let account = Account::new(Kind::App).await;
         let world = &account.world;
         world.clock.forward(Span::hours(2));
         assert!(account.resets(Entrance::Voter, NEW).await);
@@ -276,84 +272,77 @@ async fn an_older_method_is_suspended_only_by_the_link_of_its_own_task() {
 
 #[tokio::test]
 async fn an_operator_ends_a_suspension_only_by_removing_or_clearing() {
-    for level in LEVELS {
-        for (name, path, fields, remains) in [
-            ("alice", "/helpdesk/unlock", &[][..], true),
-            ("alice", "/helpdesk/unlock", &[("objection", "clear")], level == 9),
-            ("alice", "/helpdesk/remove-method", &[("credential", "disputed")], false),
-            ("root", "/helpdesk/unlock", &[("objection", "clear")], true),
-        ] {
-            let world = realm_at(level, all());
-            world.directory.edit("root", |user| user.record.email = Some("root@corp.example".into()));
-            add_app(&world, name).await;
-            object(&world).await;
-            act(&mut hilda(&world).await, path, &named(&world, name, "1"), fields).await;
-            assert_eq!(has_suspended(&world, name), remains, "{level} {name} {fields:?}");
-        }
+    for (name, path, fields, remains) in [
+        ("alice", "/helpdesk/unlock", &[][..], true),
+        ("alice", "/helpdesk/unlock", &[("objection", "clear")], false),
+        ("alice", "/helpdesk/remove-method", &[("credential", "disputed")], false),
+        ("root", "/helpdesk/unlock", &[("objection", "clear")], true),
+    ] {
+        let world = realm(all());
+        world.directory.edit("root", |user| user.record.email = Some("root@corp.example".into()));
+        add_app(&world, name).await;
+        object(&world).await;
+        act(&mut hilda(&world).await, path, &named(&world, name, "1"), fields).await;
+        assert_eq!(has_suspended(&world, name), remains, "{name} {fields:?}");
     }
 }
 
 #[tokio::test]
-async fn a_recovery_outlasts_objections_and_a_raise() {
-    for (level, later_level) in [(9, 9), (9, 10), (10, 10)] {
-        let world = realm_at(level, all());
-        let methods =
-            Activity::RegisterMethods(RegisterMethods { min_count: 0, ..RegisterMethods::with_defaults() });
-        set_steps(
-            &world,
-            WorkflowKind::UsePasscode,
-            vec![Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), methods, reset()],
-        );
-        let raise_alert = async || {
-            object(&world).await;
-            assert_eq!(letters(&world).iter().filter(|email| email.subject.contains("not me")).count(), 1);
-            send_all(&world);
-            world.clock.forward(Span::minutes(1));
-        };
-        passcode(&world, "alice").await;
-        raise_alert().await;
-        let code = passcode(&world, "alice").await;
-        raise_to(&world, later_level);
-        raise_alert().await;
-        let mut browser = Browser::new(world.node("n1"));
-        start(&mut browser, "use-passcode", "alice").await;
-        browser.post(STEP, &[("passcode", &code)]).await;
-        add_codes(&mut browser).await;
-        raise_alert().await;
-        browser.post(STEP, &[]).await;
-        browser.post(STEP, &[("new", NEW), ("confirm", NEW)]).await;
-        assert_eq!(world.directory.user("alice").password, NEW, "{level} {later_level}");
-        raise_alert().await;
-        assert!(!has_suspended(&world, "alice"));
-    }
+async fn a_recovery_outlasts_objections() {
+    let world = realm(all());
+    let methods =
+        Activity::RegisterMethods(RegisterMethods { min_count: 0, ..RegisterMethods::with_defaults() });
+    set_steps(
+        &world,
+        WorkflowKind::UsePasscode,
+        vec![Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), methods, reset()],
+    );
+    let raise_alert = async || {
+        object(&world).await;
+        assert_eq!(letters(&world).iter().filter(|email| email.subject.contains("not me")).count(), 1);
+        send_all(&world);
+        world.clock.forward(Span::minutes(1));
+    };
+    passcode(&world, "alice").await;
+    raise_alert().await;
+    let code = passcode(&world, "alice").await;
+    raise_alert().await;
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "use-passcode", "alice").await;
+    browser.post(STEP, &[("passcode", &code)]).await;
+    add_codes(&mut browser).await;
+    raise_alert().await;
+    browser.post(STEP, &[]).await;
+    browser.post(STEP, &[("new", NEW), ("confirm", NEW)]).await;
+    assert_eq!(world.directory.user("alice").password, NEW);
+    raise_alert().await;
+    assert!(!has_suspended(&world, "alice"));
 }
 
 #[tokio::test]
 async fn a_private_address_gets_notices_until_it_is_suspended() {
-    for level in LEVELS {
-        for expected in [&["alice@corp.example", PRIVATE][..], &[PRIVATE]] {
-            let account = Account::new(level, Kind::Address).await;
-            let world = &account.world;
-            let notified = || {
-                let mut addresses: Vec<_> = letters(world)
-                    .iter()
-                    .filter(|email| email.text.contains(PATH))
-                    .map(|email| email.to.to_string())
-                    .collect();
-                addresses.sort();
-                addresses
-            };
-            if expected == [PRIVATE] {
-                world.directory.edit("alice", |user| user.record.email = None);
-            }
-            edit_policy(world, |policy| policy.safeguards.require_notification = true);
-            assert!(account.resets(Entrance::Voter, NEW).await);
-            assert_eq!(notified(), expected);
-            object(world).await;
-            send_all(world);
-            act(&mut hilda(world).await, "/helpdesk/unlock", &named(world, "alice", "1"), &[]).await;
-            assert!(letters(world).iter().all(|email| email.to.as_str() != PRIVATE));
+    for expected in [&["alice@corp.example", PRIVATE][..], &[PRIVATE]] {
+        let account = Account::new(Kind::Address).await;
+        let world = &account.world;
+        let notified = || {
+            let mut addresses: Vec<_> = letters(world)
+                .iter()
+                .filter(|email| email.text.contains(PATH))
+                .map(|email| email.to.to_string())
+                .collect();
+            addresses.sort();
+            addresses
+        };
+        if expected == [PRIVATE] {
+            world.directory.edit("alice", |user| user.record.email = None);
         }
+        edit_policy(world, |policy| policy.safeguards.require_notification = true);
+        assert!(account.resets(Entrance::Voter, NEW).await);
+        assert_eq!(notified(), expected);
+        object(world).await;
+        send_all(world);
+        act(&mut hilda(world).await, "/helpdesk/unlock", &named(world, "alice", "1"), &[]).await;
+        assert!(letters(world).iter().all(|email| email.to.as_str() != PRIVATE));
     }
 }
 
@@ -362,7 +351,7 @@ async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing()
     for selection in
         [user_methods::CredentialSelection::All, user_methods::CredentialSelection::SuspendedProfile]
     {
-        let account = Account::new(10, Kind::Address).await;
+        let account = Account::new(Kind::Address).await;
         let (world, ports) = (&account.world, account.world.ports());
         let (actor, name) =
             (Actor::LocalOperator(ports.consensus.node_id()), LoginName::parse("alice").unwrap());
@@ -387,7 +376,7 @@ async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing()
 #[tokio::test]
 async fn a_suspended_work_address_does_not_stop_the_recovery() {
     for by_passcode in [false, true] {
-        let account = Account::new(10, Kind::Address).await;
+        let account = Account::new(Kind::Address).await;
         let world = &account.world;
         world.directory.edit("alice", |user| user.profile = Default::default());
         world

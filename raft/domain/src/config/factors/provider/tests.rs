@@ -14,7 +14,7 @@ fn faults(
     let mut provider = MessageProvider { user: "account".into(), sender_id: "Example".into(), ..blank };
     change(&mut provider);
     let mut validator = ConfigValidator {
-        level: FeatureLevel::CURRENT,
+        rules: crate::config::ValidationRules::Current,
         connections: [].into(),
         sends_email: false,
         factors: Box::default(),

@@ -7,7 +7,6 @@ use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::{ApproverKind, Location};
 use passquorum_domain::policy::workflow::AuthenticationMethods;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 
@@ -15,7 +14,6 @@ use std::collections::BTreeSet;
 pub(crate) fn exposed_locations(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<Location> {
     let mut locations = vec![Location::Inside, Location::Outside];
@@ -23,7 +21,7 @@ pub(crate) fn exposed_locations(
         policy.safeguards.approvers.iter().any(|kind| match kind {
             ApproverKind::Staff => !protects_staff(config),
             ApproverKind::Manager => {
-                config.policies.iter().any(|serving| exposes_manager(config, serving, level, now, *location))
+                config.policies.iter().any(|serving| exposes_manager(config, serving, now, *location))
             }
         })
     });
@@ -39,12 +37,11 @@ fn protects_staff(config: &RealmConfig) -> bool {
 fn exposes_manager(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    level: FeatureLevel,
     now: Timestamp,
     location: Location,
 ) -> bool {
     let Some(methods) = config.approver_methods(policy, now) else { return false };
-    let mut workflows = plan_workflows(config, policy, level, now);
+    let mut workflows = plan_workflows(config, policy, now);
     workflows.retain(|workflow| workflow.location == location);
     let mut managers = [false, true]
         .into_iter()
@@ -53,7 +50,6 @@ fn exposes_manager(
         let attack = AttackScenario {
             config,
             policy,
-            level,
             goal: AttackGoal::Reset,
             victim,
             workflows: &workflows,

@@ -18,7 +18,6 @@ use passquorum_domain::authentication::grant::{GrantKind, Party};
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
@@ -59,7 +58,7 @@ impl SignInContext<'_> {
     /// The accepted factors that the user could register here. An app comes first, since it works at any address of the site.
     pub(super) fn registrable_factors(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
         let accepted = pending.accepted_factors(config);
-        let may_enrol = pending.first.is_some() && self.app.ports.has_level(FeatureLevel::EIGHTH);
+        let may_enrol = pending.first.is_some();
         REGISTRABLE_FACTORS.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
@@ -223,7 +222,6 @@ impl SignInContext<'_> {
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
             MethodOutcome::Done(credential) if pending.enrolment == Some(EnrolmentStep::Registration) => {
-                // The codes come first, since below feature level 10 replacing them would end the new session.
                 let has_codes = Box::pin(self.add_recovery_codes(config, &pending)).await?;
                 let session = self.finish(&pending, &claim, factor, credential).await?;
                 if has_codes {
