@@ -113,7 +113,9 @@ impl Cli {
     /// Parses a command line, which begins with the program's name. A request for help is an error too.
     pub fn from_arguments(words: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Self, clap::Error> {
         let words = spelling::normalize(words.into_iter().map(Into::into).collect());
-        let matches = help::group_commands(Self::command()).try_get_matches_from(words)?;
+        let matches = help::group_commands(Self::command())
+            .try_get_matches_from(&words)
+            .map_err(|error| help::suggest_nested(error, &words))?;
         let mut cli = Self::from_arg_matches(&matches)?;
         cli.remote.require_url()?;
         if cli.remote.api_url.is_some() && !remote::uses_api(&matches)? {

@@ -211,7 +211,8 @@ fn join_reports_each_servers_response() {
 #[test]
 fn a_removed_spelling_runs_no_other_command() {
     for (line, message) in [
-        ("restore realm.backup", "unrecognized subcommand 'restore'"),
+        ("restore realm.backup", "a similar subcommand exists: 'backup restore'"),
+        ("recover", "a similar subcommand exists: 'realm recover'"),
         ("methods erase alice --yes", "unrecognized subcommand 'methods'"),
         ("history erase alice --yes", "unrecognized subcommand 'erase'"),
         ("passwords explain alice", "unrecognized subcommand 'passwords'"),
@@ -222,5 +223,6 @@ fn a_removed_spelling_runs_no_other_command() {
     ] {
         let ran = run(&line.split(' ').collect::<Vec<_>>());
         assert!(ran.code == 64 && ran.err.contains(message), "{line}: {ran:?}");
+        assert!(!ran.err.contains("'user erase'"), "{line} leads to a command that erases more: {ran:?}");
     }
 }

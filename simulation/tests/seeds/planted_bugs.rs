@@ -48,7 +48,7 @@ caught! {
     apply_reads_clock: "state-match", 0, "--unmixed";
     approve_own_task: "bulk-exact", 2, "--unmixed";
     bulk_skips_user: "bulk-exact", 2, "--unmixed";
-    challenge_of_any_run: "factor-once", 1964, "--unmixed";
+    challenge_of_any_run: "factor-once", 1966, "--unmixed";
     code_of_any_run: "code-in-its-run", 4949, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
@@ -56,7 +56,7 @@ caught! {
     drop_ca_early: "mutual-trust", 0;
     endless_codes: "codes-bounded", 4949, "--unmixed";
     follow_leader_without_quorum: "majority-commits", 43;
-    forget_ends: "ended-runs", 723;
+    forget_ends: "ended-runs", 733;
     forget_epoch_mark: "one-realm", 0;
     forget_newer_copy: "newer-copy-wins", 0;
     forget_passwords: "no-password-twice", 4949, "--unmixed";
@@ -70,10 +70,10 @@ caught! {
     no_request_dedup: "at-most-once", 1080, "--unmixed";
     panic_in_request: "no-panic", 0;
     promote_learner: "learners-refused", 0, "--unmixed";
-    read_without_read_index: "linearizability", 1215, "--unmixed";
+    read_without_read_index: "linearizability", 1221, "--unmixed";
     repeat_exchange: "asked-once", 1958, "--unmixed";
     replay_ticket: "one-change-per-ticket", 1958, "--unmixed";
-    reset_by_name: "reset-of-the-proved", 24994, "--unmixed";
+    reset_by_name: "reset-of-the-proved", 25013, "--unmixed";
     reuse_app_code: "factor-once", 1964, "--unmixed";
     reuse_code: "code-in-its-run", 4949, "--unmixed";
     reuse_passcode: "passcode-once", 1958, "--unmixed";

@@ -185,7 +185,8 @@ impl ApiGuard {
             return Err(ReadError::RolledBack.into());
         }
         let unknown = || unauthenticated(INVALID_TOKEN_MESSAGE);
-        let hash = self.ports.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes())?;
+        let starting = |_| ApiError::new(ErrorCode::Busy, "this node has not received the realm key yet");
+        let hash = self.ports.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes()).map_err(starting)?;
         let mut state = self.ports.consensus.local_state();
         // This costs a request to the leader, so a source with too many wrong tokens does not get it.
         if state.api_token(id).is_none() && !is_throttled {

@@ -441,6 +441,13 @@ async fn a_node_joins_by_its_token_alone() {
 }
 
 #[tokio::test]
+async fn a_voter_that_lacks_its_key_asks_a_token_to_try_again() {
+    let mut api = Api::new();
+    api.router = Sites::new(api.world.ports_without_keys(), SiteSettings::new("n1")).api_router();
+    api.call("PUT", "/api/v1/labels/k", &[], "x").await.problem(503, "PQ-BUSY");
+}
+
+#[tokio::test]
 async fn the_audit_is_read_in_runs() {
     let api = Api::new();
     api.call("PUT", "/api/v1/labels/k", &[], "x").await;

@@ -220,8 +220,11 @@ impl World {
 
     /// The site of a DMZ node that passes its steps to this port.
     pub(crate) fn dmz_router(&self, work: Arc<dyn SelfService>) -> axum::Router {
-        let ports = Ports { vault: Arc::new(NoVault), ..self.ports() };
-        passquorum_sites::dmz_router(ports, settings("perimeter", 512), work)
+        passquorum_sites::dmz_router(self.ports_without_keys(), settings("perimeter", 512), work)
+    }
+
+    pub(crate) fn ports_without_keys(&self) -> Ports {
+        Ports { vault: Arc::new(NoVault), ..self.ports() }
     }
 }
 

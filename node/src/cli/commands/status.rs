@@ -16,6 +16,7 @@ use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_raft::PeerIdentity;
 use serde::Deserialize;
 use serde_json::json;
@@ -139,7 +140,11 @@ fn render(node_status: &NodeStatus) -> String {
     let quorum = if status.quorum { "yes" } else { "NO" };
     let verdict = format!("{}\n{}", node_status.verdict, escape_controls(&node_status.evidence));
     let verdict = verdict.trim_end();
-    let mirror = describe_mirror(mirror);
+    let (mirror, points) = if status.level < FeatureLevel::FLOOR {
+        ("paused".to_owned(), "paused".to_owned())
+    } else {
+        (describe_mirror(mirror), points.to_string())
+    };
     let term = status.term;
     let revision = status.revision;
     let level = status.level;

@@ -219,7 +219,7 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
             )
         }
         // Only a majority can put another node in its place.
-        MemberHealth::Unresponsive if !status.quorum => warn(
+        MemberHealth::Unresponsive if !status.quorum || status.level < FeatureLevel::FLOOR => warn(
             FindingCode::NodeUnresponsive,
             format!("{label} does not answer."),
             "Start it, or check its network connection.".to_owned(),

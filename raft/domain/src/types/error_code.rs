@@ -39,7 +39,7 @@ macro_rules! codes {
 codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
         "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum realm recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their data centre is down for longer than you can wait, follow ops/runbooks/lose-site.md. Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not recover if one has a quorum.";
-    Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
+    Busy = "PQ-BUSY", "The node is overloaded or has just started, so nothing was done.",
         "Try again in a moment. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but its result is not confirmed: it may or may not have taken effect.",
         "Check the current state before you try again.";
@@ -118,7 +118,7 @@ codes! {
     UpgradeNotReady = "PQ-UPGRADE-NOT-READY", "Not every node supports the realm's next feature level, so the upgrade is not finished; nothing was changed.",
         "Upgrade and start each node that the message names, or remove it. Then run passquorum upgrade finalise again.";
     UpgradeUnfinished = "PQ-UPGRADE-UNFINISHED", "This needs a higher feature level than the realm runs at, so nothing was done.",
-        "Upgrade every node, and run passquorum status on a voter: it says what the realm waits for, such as passquorum upgrade finalise.";
+        "Upgrade every node, and run passquorum status on a voter: it says what the realm waits for.";
     ProgramTooOld = "PQ-PROGRAM-TOO-OLD", "The realm, or the data, is at a feature level that this program does not support; nothing was changed.",
         "Use the release that wrote it, or a newer one. After an upgrade is finished, you can go back only with a backup from before the upgrade.";
     NoNode = "PQ-NO-NODE", "The load balancer reached no node, so nothing was done.",
