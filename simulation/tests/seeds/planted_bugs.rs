@@ -74,12 +74,12 @@ caught! {
     repeat_exchange: "asked-once", 1958, "--unmixed";
     replay_ticket: "one-change-per-ticket", 1958, "--unmixed";
     reset_by_name: "reset-of-the-proved", 25013, "--unmixed";
-    reuse_app_code: "factor-once", 1964, "--unmixed";
+    reuse_app_code: "factor-once", 1989, "--unmixed";
     reuse_code: "code-in-its-run", 4949, "--unmixed";
-    reuse_passcode: "passcode-once", 1958, "--unmixed";
+    reuse_passcode: "passcode-once", 1964, "--unmixed";
     reuse_recovery_code: "factor-once", 1964, "--unmixed";
     send_unclaimed: "mails-delivered", 1;
-    skip_vote_flush: "election-safety", 1567, "--unmixed";
+    skip_vote_flush: "election-safety", 1576, "--unmixed";
     snapshot_without_membership: "membership", 0, "--unmixed";
     stop_before_demotion: "standby-serves", 0;
 }
