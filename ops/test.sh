@@ -21,7 +21,7 @@ readonly slow_suites=(faults e2e proxies operations rig laptop window windows fu
 # The tests of tests/tests/e2e that make up `journeys`. The suite `e2e` has the rest.
 readonly journeys=(
     attempts:: backup::a_scheduled factors:: first_password:: helpdesk_methods:: impostor:: journey:: mail_code::
-    api_examples::curl mirror::the_container perimeter:: registration:: setup:: staff_sign_in:: tour::
+    api_examples::curl mirror::the_container perimeter:: registration:: replaced_passwords:: setup:: staff_sign_in:: tour::
 )
 
 # contains WORD LIST...

@@ -25,6 +25,7 @@ mod files;
 pub mod folder;
 mod locate;
 mod notation;
+mod off;
 mod parse;
 mod parts;
 mod print;
@@ -32,6 +33,7 @@ mod write;
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_domain::types::ids::Revision;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -112,9 +114,12 @@ impl fmt::Display for ParseTreeError {
 pub struct SerializeTreeError(#[from] toml::ser::Error);
 
 impl ConfigTree {
-    /// Writes a configuration.
-    pub fn from_config(config: &RealmConfig) -> Result<Self, SerializeTreeError> {
-        write::serialize_tree(config)
+    /// Writes a configuration, so that it reads the same with these defaults.
+    pub fn from_config(
+        config: &RealmConfig,
+        defaults: Option<SafeDefaults>,
+    ) -> Result<Self, SerializeTreeError> {
+        write::serialize_tree(config, defaults)
     }
 
     /// The same tree for another revision: only that line of `tree.toml` is another.
@@ -132,8 +137,12 @@ impl ConfigTree {
     }
 
     /// Reads the configuration. Sealed passwords are those of the present one.
-    pub fn parse(&self, current: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
-        parse::parse_tree(self, current)
+    pub fn parse(
+        &self,
+        current: &RealmConfig,
+        defaults: Option<SafeDefaults>,
+    ) -> Result<ParsedTree, ParseTreeError> {
+        parse::parse_tree(self, current, defaults)
     }
 }
 
@@ -159,8 +168,9 @@ pub(crate) fn factors_from_text(
     file: &str,
     text: String,
     current: &RealmConfig,
+    defaults: Option<SafeDefaults>,
 ) -> Result<FactorSettings, ParseTreeError> {
-    parse::parse_factors_file(file, text, current)
+    parse::parse_factors_file(file, text, current, defaults)
 }
 
 #[cfg(test)]

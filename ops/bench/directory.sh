@@ -77,7 +77,7 @@ connect() { # alias, address, base, domain, authorities
 }
 connect CORP 127.0.0.61 $base corp.example.test "$first/tls/ca.crt"
 connect AWAY 127.0.0.62 DC=away,DC=example,DC=test away.example.test "$second/tls/ca.crt"
-pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base" >/dev/null
+pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base" --preset classic >/dev/null
 
 # --- both sides -----------------------------------------------------------------------------------------------------
 now_ms() { date +%s%3N; }
@@ -130,7 +130,7 @@ both "$measure" --argjson users "$(jq .users <<<"$counted")" --argjson peer_user
     policies: $policies}' --argjson policies "$(jq -c '[.policies[] | [.name, .users]]' <<<"$counted")"
 }
 lists lists
-pq policy add --name Nested --domain CORP --group "$nested" >/dev/null
+pq policy add --name Nested --domain CORP --group "$nested" --preset classic >/dev/null
 lists lists_and_a_nested_group "(memberOf:1.2.840.113556.1.4.1941:=$nested)"
 
 names() { # measure, how a name is written

@@ -50,7 +50,7 @@ start_served_realm() {
   wait_for 'all nodes vote' all_vote
   echo Svc-Passw0rd-sspr1 | pq 1 connection set --domain CORP --server "ldaps://$controller" --base "$base" \
     --authorities "$domain/tls/ca.crt" --account svc-sspr@corp.example.test --json >/dev/null
-  pq 1 policy add --name Crowd --domain CORP --group "CN=Served,OU=Crowd,$base" >/dev/null
+  pq 1 policy add --name Crowd --domain CORP --group "CN=Served,OU=Crowd,$base" --preset classic >/dev/null
   authority=$work/node-1/keys/authority.crt
   start_balancer 127.0.0.1:24601 127.0.0.1:24602 127.0.0.1:24603
 }

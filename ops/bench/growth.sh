@@ -76,7 +76,7 @@ mean_ms() { # path
   curl -sf --cacert "$authority" -H "Authorization: Bearer $token" -w '%{stderr}%{time_total}\n' "${urls[@]}" \
     2>&1 > /dev/null | awk '{sum += $1} END {printf "%.2f", sum / NR * 1000}'
 }
-add_policy() { "$bin/passquorum" policy add --dir "$work/realm/node-1" --name "P$1" --domain DEMO --ou "OU=P$1,$base" 2>> "$work/policies.log"; }
+add_policy() { "$bin/passquorum" policy add --dir "$work/realm/node-1" --name "P$1" --domain DEMO --ou "OU=P$1,$base" --preset classic 2>> "$work/policies.log"; }
 start_realm
 base=$(api "$(endpoint 1)" /api/v1/config | jq -r '.policies[0].scope[0].allowed_ous[0]')
 have=1

@@ -28,6 +28,7 @@ curl -sfk --retry 30 --retry-all-errors --retry-delay 1 "$site/ready" >/dev/null
 pq connection set --domain CORP --server ldaps://127.0.0.61 --base $base --authorities "$work/domain/tls/ca.crt" \
   --account svc-sspr@corp.example.test <<<Svc-Passw0rd-sspr1
 pq policy add --name Everyone --domain CORP --ou $base
+pq config set general.factors.staff.second_factor_roles '[]'
 pq access set --site helpdesk --domain CORP --group "CN=SSPR-Helpdesk,OU=Svc,$base"
 pq access set --site admin --domain CORP --group "CN=SSPR-Admins,OU=Svc,$base"
 

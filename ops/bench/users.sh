@@ -61,7 +61,7 @@ set_up() {
     start_directory 1
     start_realm 3
     pq connection set --domain CORP --server "ldaps://$directory" --base $base --authorities "$work/ca.crt" --account bench <<<any
-    pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base"
+    pq policy add --name Crowd --domain CORP --ou "OU=Crowd,$base" --preset classic
     # No user is due for an email.
     pq mail set --server 127.0.0.1:24625 --security none --sender bench@corp.example.test </dev/null
     pq config export "$work/config.json"

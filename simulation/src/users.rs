@@ -40,8 +40,6 @@ use crate::time::NodeClock;
 use browser::SimulatedBrowser;
 use futures::future::{BoxFuture, join, join_all, join3};
 use mailer::SimulatedMailer;
-use passquorum_domain::authentication::method_attempt::GuessRules;
-use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::{NameError, ObjectGuid};
 use passquorum_domain::email::{DeliveryAttempts, QueuedEmail};
@@ -340,9 +338,7 @@ impl UserWorkloadContext {
             policy.workflows.retain(|task| task.kind != WorkflowKind::UsePasscode);
             policy.workflows.extend(realm::tasks_with_codes());
             if self.stage.plan.safeguards {
-                policy.safeguards.separate_counters = true;
-                policy.safeguards.max_failures = Some(GuessRules::RECOMMENDED_MAX);
-                config.general.attempts = AttemptSettings::RECOMMENDED;
+                config.turn_protections_on();
             }
             config.helpdesk.push(realm::operators().ok()?);
         }

@@ -41,6 +41,8 @@ pub(crate) struct RequestContext {
     pub(crate) browser: BrowserId,
     /// The network source of the request.
     pub(crate) source: VisitorOrigin,
+    /// Whether `source` is a proxy that the node does not trust.
+    pub(crate) is_behind_proxy: bool,
     /// The host and port that the browser asked for. A visitor can forge them.
     pub(crate) host: Option<String>,
     /// The path prefix under which the browser asked. `path` lacks it.
@@ -62,7 +64,7 @@ pub(crate) struct RequestContext {
 impl RequestContext {
     /// The visitor, as the engine knows them.
     pub(crate) fn visitor(&self) -> Visitor {
-        Visitor::new(self.request_id, self.browser, self.source)
+        Visitor::new(self.request_id, self.browser, self.source).behind_proxy(self.is_behind_proxy)
     }
 
     /// Whether the page is translated. The pages of the Admin site are not.

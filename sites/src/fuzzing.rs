@@ -76,7 +76,13 @@ pub fn cookies(data: &[u8]) {
 /// Reads the text as a note, and writes it as a name that somebody typed.
 fn audit_note(text: &str) {
     let note = AuditNote(text);
-    drop((note.logon_names(), note.operator(), note.author(), note.requester_logon_name(note.head())));
+    drop((
+        note.address(),
+        note.logon_names(),
+        note.operator(),
+        note.author(),
+        note.requester_logon_name(note.head()),
+    ));
     let origin = std::net::IpAddr::from([192, 0, 2, 1]).into();
     assert_eq!(AuditNote(&AuditNote::visit(text, origin)).logon_names(), [text]);
     assert_eq!(AuditNote(&AuditNote::sign_in(&text, origin)).sign_in_name(), Some(text));

@@ -84,10 +84,12 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
     );
     let (locale, selected_language) = negotiate_locale(&app, &request);
     let cookies = request.headers().get_all(header::COOKIE).iter();
+    let (address, is_behind_proxy) = source::trace_source(&request, &app.settings);
     let mut request_context = RequestContext {
         request_id: id,
         browser,
-        source: source::client_ip(&request, &app.settings).into(),
+        source: address.into(),
+        is_behind_proxy,
         host: request_host(&request),
         prefix: request.extensions().get().cloned().unwrap_or_default(),
         path: request.uri().path().to_owned(),

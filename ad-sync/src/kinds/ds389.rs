@@ -141,6 +141,7 @@ impl StandardServer for Ds389 {
         let window = parse_duration(entry, "passwordResetFailureCount").unwrap_or(Span::minutes(10));
         ServerPolicy {
             rules: DomainPasswordRules {
+                resets_skip_history: false,
                 source,
                 min_length: syntax("passwordMinLength", 8).unwrap_or(0),
                 complexity: syntax("passwordMinCategories", 3).is_some_and(|kinds| kinds >= 3),

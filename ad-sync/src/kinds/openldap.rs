@@ -104,6 +104,7 @@ impl StandardServer for OpenLdap {
         let window = parse_duration(entry, "pwdFailureCountInterval");
         ServerPolicy {
             rules: DomainPasswordRules {
+                resets_skip_history: false,
                 source,
                 min_length,
                 complexity: false,

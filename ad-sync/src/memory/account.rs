@@ -219,6 +219,7 @@ impl<P: StoredPassword> MemoryUser<P> {
             None => (RulesSource::Domain, policy.min_length),
         };
         DomainPasswordRules {
+            resets_skip_history: false,
             source,
             min_length,
             complexity: policy.complexity,

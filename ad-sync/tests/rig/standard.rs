@@ -76,6 +76,7 @@ async fn a_real_server_conforms(server: &LdapServer) {
     }
 
     let rules = |source, min_length| DomainPasswordRules {
+        resets_skip_history: false,
         source,
         min_length,
         complexity: server.either(false, true),

@@ -49,6 +49,7 @@ pub(crate) async fn a_hardened_domain_conforms(
 
 fn openldap_fixture(min_length: u32, history: u32) -> DirectoryFixture {
     let rules = DomainPasswordRules {
+        resets_skip_history: false,
         source: RulesSource::Domain,
         min_length,
         complexity: false,

@@ -42,6 +42,7 @@ pub(crate) fn fixture(layout: &Layout<'_>) -> DirectoryFixture {
     };
     let group = |name: &str| dn(&format!("CN={name},{}", layout.groups));
     let rules = |source, min_length| DomainPasswordRules {
+        resets_skip_history: false,
         source,
         min_length,
         complexity: true,

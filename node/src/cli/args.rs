@@ -78,7 +78,7 @@ pub use restore_ca::RestoreCaArgs;
 pub use safeguards::SafeguardsArgs;
 pub use spe::DiagnoseArgs;
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
-pub use upgrade::UpgradeCommand;
+pub use upgrade::{FinaliseArgs, UpgradeCommand};
 pub use user::UserCommand;
 pub use webhooks::WebhooksCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};

@@ -42,6 +42,7 @@ mod restore_ca;
 mod rollback;
 mod run;
 mod running_realm;
+mod safe_defaults;
 mod safeguards;
 mod script;
 mod secret_input;

@@ -8,12 +8,15 @@ use crate::config_tree::{self, ConfigTree};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemEntropy;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::default_policy;
 use std::fs;
 use std::path::Path;
@@ -199,7 +202,8 @@ fn each_setting_of_a_node_is_one_that_there_is() {
 #[test]
 fn each_part_of_a_tree_makes_a_valid_configuration() {
     let realm = sample_config();
-    let mut base = ConfigTree::from_config(&realm).unwrap();
+    let defaults = SafeDefaults::at_level(FeatureLevel::CURRENT, Timestamp(0));
+    let mut base = ConfigTree::from_config(&realm, defaults).unwrap();
     base.0.insert("mail.toml".to_owned(), EMAIL_TOML.to_owned());
     base.0.insert("factors.toml".to_owned(), String::new());
     base.0.insert("passwords.toml".to_owned(), String::new());
@@ -208,7 +212,7 @@ fn each_part_of_a_tree_makes_a_valid_configuration() {
         let found = tree.0.iter_mut().find(|(path, _)| path.ends_with(&file_name));
         let (_, text) = found.unwrap_or_else(|| panic!("no tree has a file {file_name}"));
         *text = merge_example(text, &example);
-        if let Err(problems) = tree.parse(&realm) {
+        if let Err(problems) = tree.parse(&realm, defaults) {
             panic!("{example}\n{problems}");
         }
     }

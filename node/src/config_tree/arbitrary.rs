@@ -258,6 +258,10 @@ fn admin_role(number: u8, index: usize, policies: &[ManagementPolicy]) -> AdminR
 pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
     let config = passwords::with_password_policy(factors::with_factors(base_config().boxed()).boxed());
     reports::with_reports(passwords::with_systems(config.boxed()).boxed())
+        .prop_map(|mut config| {
+            config.turn_protections_on();
+            config
+        })
         .prop_filter("not valid", |config| config.problems().is_empty())
 }
 
@@ -321,8 +325,6 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                         approvers: [ApproverKind::Staff, ApproverKind::Manager].into(),
                         send_passcodes: true,
                         passcode_delay: Some(Span::minutes(15)),
-                        objection_link: true,
-                        limit_links: true,
                         allow_smart_card_passwords: true,
                         ..policy.safeguards.clone()
                     };
@@ -378,10 +380,9 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                     reports: Box::default(),
                     history: Box::default(),
                     languages: general::languages(revision),
-                    attempts: if revision % 2 == 0 {
-                        AttemptSettings::RECOMMENDED
-                    } else {
-                        Default::default()
+                    attempts: AttemptSettings {
+                        staff_max_failures: Some(10 + u32::from(revision % 2 == 0)),
+                        ..Default::default()
                     },
                 },
                 connections,

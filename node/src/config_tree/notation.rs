@@ -1,6 +1,7 @@
 //! Where a tree writes a value in another way than the configuration's own document does, so that people can read and type it.
 
 use super::locate::line_at;
+use super::off::OFF;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::settings;
 use std::ops::Range;
@@ -20,6 +21,8 @@ pub(super) enum ValueNotation {
     Secret,
     /// Left out where it is empty.
     OmitEmpty,
+    /// The word `off` in place of a value.
+    Off,
 }
 
 /// The notation of one file. A list on the way to a value stands for each of its items.
@@ -37,6 +40,7 @@ pub(super) const PLAIN_NOTATION: FileNotation = FileNotation { file: None, value
 pub(super) const GENERAL_NOTATION: FileNotation = FileNotation {
     file: Some("general.toml"),
     values: &[
+        ("attempts.staff_max_failures", ValueNotation::Off),
         ("mirror.connection", ValueNotation::Alias),
         ("leavers.connection", ValueNotation::Alias),
         ("history.database.password", ValueNotation::Secret),
@@ -82,6 +86,7 @@ pub(super) const FACTORS_NOTATION: FileNotation = FileNotation {
         ("providers.password", ValueNotation::Secret),
         ("issuers.secret", ValueNotation::Secret),
         ("issuers.groups.connection", ValueNotation::Alias),
+        ("staff.max_token_days", ValueNotation::Off),
         ("staff.kerberos.connection", ValueNotation::Alias),
         ("staff.emergency.connection", ValueNotation::Alias),
     ],
@@ -131,6 +136,10 @@ pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
 pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
     file: Some("policies/NAME/policy.toml"),
     values: &[
+        ("methods", ValueNotation::Off),
+        ("helpdesk.verification", ValueNotation::Off),
+        ("safeguards.outside_methods", ValueNotation::Off),
+        ("safeguards.max_failures", ValueNotation::Off),
         ("methods.questions_until", ValueNotation::Date),
         ("safeguards.registration_until", ValueNotation::Date),
         ("scope.connection", ValueNotation::Alias),
@@ -205,12 +214,18 @@ impl FileNotation {
         let Ok(document) = DeTable::parse(text) else { return output };
         let mut edits: Vec<(Range<usize>, String)> = Vec::new();
         for (path, notation) in &self.notations() {
-            visit_values(document.get_ref(), path, "", &mut |field, value| {
+            visit_values(document.get_ref(), path, "", &mut |field, key, value| {
+                if *notation == ValueNotation::Off {
+                    let is_off = value.get_ref().as_str().is_some_and(|word| word.eq_ignore_ascii_case(OFF));
+                    return edits.extend(
+                        is_off.then(|| (member_span(text, key.start..value.span().end), String::new())),
+                    );
+                }
                 let edit = match (notation, value.get_ref().as_str()) {
                     (ValueNotation::Date, _) if matches!(value.get_ref(), DeValue::Datetime(_)) => {
                         Ok(format!("\"{}\"", text.get(value.span()).unwrap_or_default()))
                     }
-                    (ValueNotation::OmitEmpty | ValueNotation::Date, _) => return,
+                    (ValueNotation::OmitEmpty | ValueNotation::Date | ValueNotation::Off, _) => return,
                     (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", resolve_alias(field, alias))),
                     (ValueNotation::Alias, None) => return,
                     (ValueNotation::Secret, Some("kept")) => Ok("\"\"".to_owned()),
@@ -246,6 +261,14 @@ impl FileNotation {
     }
 }
 
+/// Widens the place of `key = value` to a dotted key's beginning, and to the comma after it in an inline table.
+fn member_span(text: &str, member: Range<usize>) -> Range<usize> {
+    let before = text.get(..member.start).unwrap_or_default();
+    let after = text.get(member.end..).unwrap_or_default();
+    let rest = after.trim_start_matches([' ', '\t']).strip_prefix(',').unwrap_or(after);
+    before.trim_end_matches(|c| !matches!(c, '\n' | '{' | ',')).len()..text.len().saturating_sub(rest.len())
+}
+
 /// Calls `visit` with each table that may hold the last field of a path, and that field.
 fn visit_parents(table: &mut Table, path: &str, visit: &mut dyn FnMut(&mut Table, &str)) {
     let Some((first, rest)) = path.split_once('.') else { return visit(table, path) };
@@ -259,18 +282,15 @@ fn visit_parents(table: &mut Table, path: &str, visit: &mut dyn FnMut(&mut Table
     }
 }
 
-/// Calls `visit` with each value at a path, and with its field such as `groups[0].connection`.
-fn visit_values(
-    table: &DeTable<'_>,
-    path: &str,
-    prefix: &str,
-    visit: &mut dyn FnMut(&str, &Spanned<DeValue<'_>>),
-) {
+type ValueVisitor<'v> = dyn FnMut(&str, Range<usize>, &Spanned<DeValue<'_>>) + 'v;
+
+/// Calls `visit` with each value at a path, and with its field such as `groups[0].connection` and the place of its last key.
+fn visit_values(table: &DeTable<'_>, path: &str, prefix: &str, visit: &mut ValueVisitor<'_>) {
     let (first, rest) = path.split_once('.').map_or((path, None), |(first, rest)| (first, Some(rest)));
     let field = if prefix.is_empty() { first.to_owned() } else { format!("{prefix}.{first}") };
-    let Some(value) = table.get(first) else { return };
+    let Some((key, value)) = table.get_key_value(first) else { return };
     match (value.get_ref(), rest) {
-        (_, None) => visit(&field, value),
+        (_, None) => visit(&field, key.span(), value),
         (DeValue::Table(inner), Some(rest)) => visit_values(inner, rest, &field, visit),
         (DeValue::Array(items), Some(rest)) => {
             for (index, item) in items.iter().enumerate() {

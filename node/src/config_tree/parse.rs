@@ -17,6 +17,7 @@ use super::{
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_domain::config::{
     Branding, DirectoryEndpoint, DomainConnection, GeneralSettings, LdapsSettings, RealmConfig,
 };
@@ -26,19 +27,33 @@ use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
 const ADMINISTRATORS_FILE: &str = "administrators.toml";
 
-pub(super) fn parse_tree(tree: &ConfigTree, current: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
+pub(super) fn parse_tree(
+    tree: &ConfigTree,
+    current: &RealmConfig,
+    defaults: Option<SafeDefaults>,
+) -> Result<ParsedTree, ParseTreeError> {
     let mut parser = TreeParser::new(tree, current);
     let parsed = parser.read_all();
     parser.report_unlisted_files();
     match parsed {
         Some(ParsedTree { revision, mut config }) if parser.problems.is_empty() => {
             config.general.branding.normalize_help();
-            let mut problems = config.problems();
+            let policies = parser.file_names.policies.iter();
+            let policies: Vec<_> =
+                policies.map(|names| written_keys(tree, &format!("{}/policy.toml", names.folder))).collect();
+            let general = json!({
+                "attempts": written_keys(tree, "general.toml").get("attempts"), "factors": written_keys(tree, FACTORS_FILE),
+            });
+            let written = json!({ "policies": policies, "general": general });
+            let mut problems = defaults
+                .map_or_else(Vec::new, |defaults| defaults.complete_config(&mut config, &written, current));
+            problems.extend(config.problems());
             match current.normalize_config_cas(config) {
                 Ok(config) if problems.is_empty() => return Ok(ParsedTree { revision, config }),
                 plain => problems.extend(plain.err().into_iter().flatten()),
@@ -57,13 +72,24 @@ pub(super) fn parse_factors_file(
     file: &str,
     text: String,
     current: &RealmConfig,
+    defaults: Option<SafeDefaults>,
 ) -> Result<FactorSettings, ParseTreeError> {
     let tree = ConfigTree([(file.to_owned(), text)].into());
     let mut parser = TreeParser::new(&tree, current);
     parser.aliases =
         current.connections.iter().map(|connection| (connection.alias.clone(), connection.id)).collect();
-    let factors = parser.read_file(file, "it is there", &notation::FACTORS_NOTATION);
+    let mut factors = parser.read_file(file, "it is there", &notation::FACTORS_NOTATION);
+    if let Some((factors, defaults)) = factors.as_mut().zip(defaults) {
+        for problem in defaults.complete_factors(factors, &written_keys(&tree, file), current) {
+            parser.add_problem(file, None, problem.to_string());
+        }
+    }
     factors.filter(|_| parser.problems.is_empty()).ok_or_else(|| sorted_error(parser.problems))
+}
+
+/// A file as it is written, which shows the keys that it leaves out.
+fn written_keys(tree: &ConfigTree, file: &str) -> Value {
+    json!(tree.0.get(file).and_then(|text| text.parse::<toml::Table>().ok()))
 }
 
 fn sorted_error(mut problems: Vec<TreeProblem>) -> ParseTreeError {

@@ -6,6 +6,7 @@ use super::files::TreeFile;
 use super::locate::{field_at, line_of};
 use super::write::serialize_file;
 use super::{ConfigTree, ParseTreeError, ParsedTree, TREE_FILE, TreeProblem};
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_domain::config::{ObjectIdentity, RealmConfig};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,10 +45,12 @@ impl ConfigTree {
         current: &RealmConfig,
         parts: &[String],
         keep: &[String],
+        defaults: Option<SafeDefaults>,
     ) -> Result<ParsedTree, ParseTreeError> {
-        let (merged, originals) =
-            self.merge_parts(current, parts, keep).map_err(|problem| ParseTreeError(vec![problem]))?;
-        merged.parse(current).map_err(|mut error| {
+        let (merged, originals) = self
+            .merge_parts(current, parts, keep, defaults)
+            .map_err(|problem| ParseTreeError(vec![problem]))?;
+        merged.parse(current, defaults).map_err(|mut error| {
             for problem in &mut error.0 {
                 if let Some((original, text)) = originals.get(&problem.file).zip(merged.0.get(&problem.file))
                 {
@@ -64,6 +67,7 @@ impl ConfigTree {
         current: &RealmConfig,
         parts: &[String],
         keep: &[String],
+        defaults: Option<SafeDefaults>,
     ) -> Result<(Self, BTreeMap<String, String>), TreeProblem> {
         let parts = parts.iter().map(|part| self.find_part(part)).collect::<Result<Vec<_>, _>>()?;
         let mut listed = self.pair_parts(
@@ -83,7 +87,8 @@ impl ConfigTree {
         );
         listed.retain(|listed| parts.contains(&listed.path.as_str()));
         let renamed = with_new_names(current, &listed, keep);
-        let ours = Self::from_config(&renamed).map_err(|error| problem(TREE_FILE, error.to_string()))?;
+        let ours =
+            Self::from_config(&renamed, defaults).map_err(|error| problem(TREE_FILE, error.to_string()))?;
         let mut head: TreeFile =
             deserialize_file(TREE_FILE, ours.0.get(TREE_FILE).map_or("", String::as_str))?;
         let mut merged = ours.clone();

@@ -13,8 +13,10 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_storage::codec::{self, PayloadKind};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -36,18 +38,20 @@ proptest! {
 
     #[test]
     fn a_tree_reads_back_as_the_same_configuration_and_its_plan_is_empty(config in arbitrary::config()) {
-        let tree = ConfigTree::from_config(&config).unwrap();
-        let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
+        let tree = ConfigTree::from_config(&config, defaults()).unwrap();
+        let read = tree.parse(&config, defaults()).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.revision, config.revision);
         prop_assert_eq!(&read.config, &config);
         prop_assert_eq!(diff_configs(&config, &read.config), vec![]);
-        prop_assert_eq!(ConfigTree::from_config(&read.config).unwrap(), tree, "the same configuration gives the same files");
+        prop_assert_eq!(ConfigTree::from_config(&read.config, defaults()).unwrap(), tree, "the same configuration gives the same files");
+        let before_finalising = ConfigTree::from_config(&config, None).unwrap();
+        prop_assert_eq!(before_finalising.parse(&config, None).unwrap().config, config);
     }
 
     #[test]
     fn a_tree_without_the_paths_of_webhooks_reads_back_with_them(config in arbitrary::config()) {
-        let tree = ConfigTree::from_config(&config.without_webhook_paths()).unwrap();
-        let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
+        let tree = ConfigTree::from_config(&config.without_webhook_paths(), defaults()).unwrap();
+        let read = tree.parse(&config, defaults()).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.config, config);
     }
 
@@ -92,20 +96,20 @@ proptest! {
 
     #[test]
     fn a_tree_of_another_revision_says_so_and_nothing_else(config in arbitrary::config(), revision in 0_u64..99) {
-        let moved = ConfigTree::from_config(&config).unwrap().with_revision(Revision(revision));
-        prop_assert_eq!(moved, ConfigTree::from_config(&RealmConfig { revision: Revision(revision), ..config }).unwrap());
+        let moved = ConfigTree::from_config(&config, defaults()).unwrap().with_revision(Revision(revision));
+        prop_assert_eq!(moved, ConfigTree::from_config(&RealmConfig { revision: Revision(revision), ..config }, defaults()).unwrap());
     }
 
     #[test]
     fn no_text_makes_reading_panic(config in arbitrary::config(), file in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), put in "\\PC{0,8}") {
-        let mut tree = ConfigTree::from_config(&config).unwrap();
+        let mut tree = ConfigTree::from_config(&config, defaults()).unwrap();
         let files: Vec<String> = tree.0.keys().cloned().collect();
         let text = tree.0.get_mut(file.get(&files)).unwrap();
         let mut chars: Vec<char> = text.chars().collect();
         let at = cut.index(chars.len());
         chars.splice(at..(at + 5).min(chars.len()), put.chars());
         *text = chars.into_iter().collect();
-        let _ = tree.parse(&config);
+        let _ = tree.parse(&config, defaults());
     }
 }
 
@@ -135,15 +139,16 @@ fn config() -> RealmConfig {
         former_profile_attribute: None,
     });
     config.administrators.push(RoleScope { connection, group: dn("CN=Admins,DC=x") }.into());
+    config.turn_protections_on();
     config
 }
 
 fn problems(tree: &ConfigTree) -> Vec<String> {
-    tree.parse(&config()).unwrap_err().0.iter().map(ToString::to_string).collect()
+    tree.parse(&config(), defaults()).unwrap_err().0.iter().map(ToString::to_string).collect()
 }
 
 fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
-    let mut tree = ConfigTree::from_config(&config()).unwrap();
+    let mut tree = ConfigTree::from_config(&config(), defaults()).unwrap();
     let text = tree.0.get_mut(file).unwrap();
     assert!(text.contains(from), "{text}");
     *text = text.replacen(from, to, 1);
@@ -152,7 +157,7 @@ fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
 
 #[test]
 fn the_files_are_as_people_read_them() {
-    let tree = ConfigTree::from_config(&config()).unwrap();
+    let tree = ConfigTree::from_config(&config(), defaults()).unwrap();
     let connection = "\
 # A domain that users live in. The service account's password is never here: \"kept\" leaves it as it is in
 # the realm; `passquorum connection set` enters another.
@@ -186,8 +191,14 @@ groups = [
 ";
     assert_eq!(tree.0["administrators.toml"], administrators);
     let all: Vec<_> = tree.0.keys().map(String::as_str).collect();
-    let files =
-        ["administrators.toml", "connections/corp.toml", "general.toml", "helpdesk.toml", "tree.toml"];
+    let files = [
+        "administrators.toml",
+        "connections/corp.toml",
+        "factors.toml",
+        "general.toml",
+        "helpdesk.toml",
+        "tree.toml",
+    ];
     assert_eq!(all, files);
 }
 
@@ -201,13 +212,16 @@ fn a_group_keeps_its_connection_beside_one_whose_alias_differs_by_a_blank() {
         ..config.connections[0].clone()
     };
     config.connections.insert(0, other);
-    assert_eq!(ConfigTree::from_config(&config).unwrap().parse(&config).unwrap().config, config);
+    assert_eq!(
+        ConfigTree::from_config(&config, defaults()).unwrap().parse(&config, defaults()).unwrap().config,
+        config
+    );
 }
 
 #[test]
 fn no_sealed_value_is_written() {
     let sealed = serde_json::to_value(Sealed(Blob::from(&b"planted"[..]))).unwrap();
-    let tree = ConfigTree::from_config(&config()).unwrap();
+    let tree = ConfigTree::from_config(&config(), defaults()).unwrap();
     let texts: String = tree.0.values().cloned().collect();
     assert!(!texts.contains(sealed.as_str().unwrap()) && !texts.contains("planted"));
 }
@@ -271,7 +285,7 @@ fn invalid_value_is_reported_with_its_line() {
                 aliases: `CORP`";
     assert_eq!(problems(&unknown_alias), [messages]);
     let typed = edited("administrators.toml", "connection = \"CORP\"", "connection = \"Corp\"");
-    assert!(typed.parse(&config()).is_ok(), "an alias has no case");
+    assert!(typed.parse(&config(), defaults()).is_ok(), "an alias has no case");
     let fresh = edited("connections/corp.toml", "000000000001", "000000000002");
     assert!(
         problems(&fresh)[0]
@@ -288,11 +302,12 @@ fn the_settings_for_factors_have_times_aliases_and_no_secret() {
                 { connection = \"CORP\" },\n]\nsingle_sign_on_only = false\npasskeys = false\nfresh_for = \"5m\"\n\
                 bulk_approval = true\n";
     let mut stored = config();
-    *stored.general.factors = factors_from_text("f.toml", text.to_owned(), &stored).unwrap();
+    *stored.general.factors = factors_from_text("f.toml", text.to_owned(), &stored, None).unwrap();
     stored.general.factors.radius.as_mut().unwrap().servers[0].secret = Sealed(Blob::from(&b"planted"[..]));
-    let tree = ConfigTree::from_config(&stored).unwrap();
-    assert!(tree.0["factors.toml"].ends_with(text), "{}", tree.0["factors.toml"]);
-    assert_eq!(tree.parse(&stored).unwrap().config, stored);
+    let tree = ConfigTree::from_config(&stored, defaults()).unwrap();
+    assert!(tree.0["factors.toml"].contains(text), "{}", tree.0["factors.toml"]);
+    stored.turn_protections_on();
+    assert_eq!(tree.parse(&stored, defaults()).unwrap().config, stored);
     let messages = problems(&tree);
     assert!(
         messages[0].starts_with("factors.toml:9: radius.servers[0].secret: the realm keeps no"),
@@ -312,12 +327,12 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
         { "name": "wiki", "label": "Wiki", "target": { "scim": scim } },
     ]);
     stored.general.passwords.connected_systems = serde_json::from_value(systems).unwrap();
-    let mut tree = ConfigTree::from_config(&stored).unwrap();
-    assert_eq!(tree.parse(&stored).unwrap().config, stored);
+    let mut tree = ConfigTree::from_config(&stored, defaults()).unwrap();
+    assert_eq!(tree.parse(&stored, defaults()).unwrap().config, stored);
     let text = tree.0.get_mut("passwords.toml").unwrap();
     assert!(text.contains("connection = \"CORP\"") && text.contains("token = \"kept\""), "{text}");
     *text = text.replace("scim.example", "other.example");
-    let problems = tree.parse(&stored).err().unwrap().to_string();
+    let problems = tree.parse(&stored, defaults()).err().unwrap().to_string();
     assert!(
         problems.contains("connected_systems[1].target.scim.token: the realm keeps no token"),
         "{problems}"
@@ -326,7 +341,7 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
 
 #[test]
 fn missing_or_unlisted_file_is_reported() {
-    let mut tree = ConfigTree::from_config(&config()).unwrap();
+    let mut tree = ConfigTree::from_config(&config(), defaults()).unwrap();
     let helpdesk = tree.0.remove("helpdesk.toml").unwrap();
     tree.0.insert("connections/old.toml".into(), helpdesk);
     assert_eq!(
@@ -339,4 +354,24 @@ fn missing_or_unlisted_file_is_reported() {
     );
     let newer = edited("tree.toml", "format = 1", "format = 2");
     assert_eq!(problems(&newer), ["tree.toml:4: format 2 is not known here; this program reads format 1"]);
+}
+
+fn defaults() -> Option<SafeDefaults> {
+    SafeDefaults::at_level(FeatureLevel::CURRENT, Timestamp(0))
+}
+
+#[test]
+fn off_is_read_however_a_table_is_written() {
+    let off = |edit: fn(&mut String)| {
+        let mut tree = ConfigTree::from_config(&config(), defaults()).unwrap();
+        let file = tree.0.get_mut("factors.toml").unwrap();
+        file.clear();
+        edit(file);
+        tree.parse(&config(), defaults()).unwrap().config.general.factors.staff.max_token_days.is_none()
+    };
+    assert!(off(|file| file.push_str("[staff]\nmax_token_days = \"off\" # no limit\n")));
+    assert!(off(|file| file.push_str("staff.max_token_days = 'Off'\r\nstaff.passkeys = false")));
+    assert!(off(|file| file.push_str("staff = { max_token_days = 'off', passkeys = false }")));
+    assert!(off(|file| file.push_str("staff = { passkeys = false, max_token_days = 'off' }")));
+    assert!(!off(|file| file.push_str("[staff]")));
 }

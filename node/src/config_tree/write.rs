@@ -6,16 +6,22 @@ use super::files::{
     TreeAdminRole, TreeFile, WebhooksFile,
 };
 use super::notation::{self, FileNotation};
+use super::off;
 use super::{
     BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, FORMAT_VERSION, LANGUAGES_FILE, PASSWORDS_FILE,
     SerializeTreeError, TREE_FILE, WEBHOOKS_FILE, print,
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::config::factors::StaffSignIn;
+use passquorum_domain::config::written::{SafeDefaults, policy_offs, staff_offs};
 use passquorum_domain::config::{
     Branding, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Safeguards;
 use serde::Serialize;
+use serde_json::json;
 use std::collections::BTreeSet;
 
 const TREE_COMMENT: &str = "A passquorum configuration. `passquorum config plan` shows what a change here would do.
@@ -46,8 +52,11 @@ const QUESTIONS_COMMENT: &str = "The list of security questions, and the require
 const PASSWORD_RULES_COMMENT: &str = "Password rules in addition to the domain's.";
 const WORKFLOW_COMMENT: &str = "A workflow: its activities in order.";
 
-pub(super) fn serialize_tree(config: &RealmConfig) -> Result<ConfigTree, SerializeTreeError> {
-    let mut writer = TreeWriter { tree: ConfigTree::default(), config };
+pub(super) fn serialize_tree(
+    config: &RealmConfig,
+    defaults: Option<SafeDefaults>,
+) -> Result<ConfigTree, SerializeTreeError> {
+    let mut writer = TreeWriter { tree: ConfigTree::default(), config, spells_out: defaults.is_some() };
     let connections =
         unique_file_names(config.connections.iter().map(|connection| connection.alias.as_str()));
     let policies = unique_file_names(config.policies.iter().map(|policy| policy.name.as_str()));
@@ -73,6 +82,9 @@ pub(super) fn serialize_tree(config: &RealmConfig) -> Result<ConfigTree, Seriali
         passwords: Box::default(),
         ..config.general.clone()
     };
+    let general = writer.spell_out(&general, |document| {
+        off::remove_keys(document, "attempts", &AttemptSettings::PROTECTIONS)
+    })?;
     writer.add_file("general.toml".to_owned(), GENERAL_COMMENT, &notation::GENERAL_NOTATION, &general)?;
     if let Some(email) = email {
         writer.add_file(EMAIL_FILE.to_owned(), EMAIL_COMMENT, &notation::EMAIL_NOTATION, email)?;
@@ -81,8 +93,19 @@ pub(super) fn serialize_tree(config: &RealmConfig) -> Result<ConfigTree, Seriali
         let file = WebhooksFile { webhooks: webhooks.clone() };
         writer.add_file(WEBHOOKS_FILE.to_owned(), WEBHOOKS_COMMENT, &notation::WEBHOOKS_NOTATION, &file)?;
     }
-    if !factors.is_default() {
-        writer.add_file(FACTORS_FILE.to_owned(), FACTORS_COMMENT, &notation::FACTORS_NOTATION, factors)?;
+    if writer.spells_out || !factors.is_default() {
+        let file = writer.spell_out(factors, |document| {
+            off::add_missing(document, &json!({ "staff": staff_offs() }));
+            off::remove_keys(document, "staff", &StaffSignIn::PROTECTIONS);
+            let written =
+                document.get_mut("issuers").and_then(toml::Value::as_array_mut).into_iter().flatten();
+            for (table, issuer) in written.filter_map(toml::Value::as_table_mut).zip(&factors.issuers) {
+                if issuer.lacks_assurance() {
+                    off::add_missing(table, &json!({ "assurance_values": [] }));
+                }
+            }
+        })?;
+        writer.add_file(FACTORS_FILE.to_owned(), FACTORS_COMMENT, &notation::FACTORS_NOTATION, &file)?;
     }
     if !passwords.is_default() {
         writer.add_file(
@@ -126,9 +149,23 @@ pub(super) fn serialize_file(comment: &str, content: &impl Serialize) -> Result<
 struct TreeWriter<'a> {
     tree: ConfigTree,
     config: &'a RealmConfig,
+    /// Whether an absent safeguard would read as on.
+    spells_out: bool,
 }
 
 impl TreeWriter<'_> {
+    fn spell_out(
+        &self,
+        content: &impl Serialize,
+        edit: impl FnOnce(&mut toml::Table),
+    ) -> Result<toml::Table, SerializeTreeError> {
+        let mut document = toml::Table::try_from(content)?;
+        if self.spells_out {
+            edit(&mut document);
+        }
+        Ok(document)
+    }
+
     fn add_file(
         &mut self,
         path: String,
@@ -205,6 +242,10 @@ impl TreeWriter<'_> {
             email: policy.email.clone(),
             connected_systems: policy.connected_systems.clone(),
         };
+        let file = self.spell_out(&file, |document| {
+            off::add_missing(document, &policy_offs(policy));
+            off::remove_keys(document, "safeguards", &Safeguards::PROTECTIONS);
+        })?;
         self.add_file(format!("{folder}/policy.toml"), POLICY_COMMENT, &notation::POLICY_NOTATION, &file)
     }
 }

@@ -11,7 +11,9 @@ use passquorum_client::settings::ClientSettings;
 use passquorum_client::site_selection::{self, PointFilter};
 use passquorum_client::target_url::TargetUrl;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_domain::ports::history::HistoryFilter;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{EmbeddedStore, HistoryKeys, HistoryStore as _, peer, verify};
 use passquorum_rules::breaches::BreachedPasswords;
@@ -27,15 +29,19 @@ pub fn config_trees(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let files = text.split("=== ").filter_map(|file| file.split_once('\n'));
     let tree = ConfigTree(files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect());
-    let parsed = tree.parse(&RealmConfig::empty());
+    let defaults = SafeDefaults::at_level(FeatureLevel::CURRENT, Timestamp(0));
+    let parsed = tree.parse(&RealmConfig::empty(), defaults);
     let current = parsed.as_ref().map_or_else(|_| RealmConfig::empty(), |parsed| parsed.config.clone());
     for part in ["policies/everyone", "connections/demo.toml", "general.toml"] {
-        drop(tree.parse_parts(&current, &[part.to_owned()], &["lockout.duration".to_owned()]));
+        drop(tree.parse_parts(&current, &[part.to_owned()], &["lockout.duration".to_owned()], defaults));
     }
     let Ok(parsed) = parsed else { return };
-    let serialized = ConfigTree::from_config(&parsed.config).expect("what was read can be written");
-    let reparsed = serialized.parse(&parsed.config).expect("what was written can be read");
-    assert_eq!(ConfigTree::from_config(&reparsed.config).expect("what was read can be written"), serialized);
+    let serialized = ConfigTree::from_config(&parsed.config, defaults).expect("what was read can be written");
+    let reparsed = serialized.parse(&parsed.config, defaults).expect("what was written can be read");
+    assert_eq!(
+        ConfigTree::from_config(&reparsed.config, defaults).expect("what was read can be written"),
+        serialized
+    );
 }
 
 /// Takes the bytes as a voter's rows and users, stores them, and then as a question to that store.

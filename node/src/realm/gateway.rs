@@ -88,6 +88,20 @@ impl FailoverService {
         peers.into_keys().collect()
     }
 
+    fn encode_step(
+        &self,
+        visitor: &Visitor,
+        request: &SelfServiceRequest,
+    ) -> Result<Zeroizing<Vec<u8>>, AppError> {
+        // The message has no field for an untrusted proxy. A visitor whom a node reports is outside too.
+        let is_outside = visitor.is_behind_proxy() && self.cluster.local_state().level().has_safe_defaults();
+        let visitor =
+            if is_outside { visitor.clone().via_node(self.cluster.node_id()) } else { visitor.clone() };
+        codec::encode(FORWARDED_KIND, &(ForwardedVisitor::from(&visitor), request))
+            .map(Zeroizing::new)
+            .map_err(AppError::internal)
+    }
+
     /// Returns `None` if no node took the step.
     async fn forward(
         &self,
@@ -124,14 +138,14 @@ impl VoterTransport for FailoverService {
         let nodes = self.better_nodes();
         let resend = resend_safety(&request);
         if !nodes.is_empty() {
-            let step = encode_step(visitor, &request)?;
+            let step = self.encode_step(visitor, &request)?;
             if let Some(response) = self.forward(&nodes, step, resend).await? {
                 return Ok(response);
             }
             // Nothing was done, and this step may not need the missing directory.
         }
         let may_pass_on = nodes.is_empty() && request.fails_without_effect();
-        let copy = may_pass_on.then(|| encode_step(visitor, &request)).transpose()?;
+        let copy = may_pass_on.then(|| self.encode_step(visitor, &request)).transpose()?;
         let response = dispatch(&*self.engine, visitor, request).await;
         let lacks_directory =
             response.as_ref().is_err_and(|error| error.code == ErrorCode::DirectoryUnreachable);
@@ -143,12 +157,6 @@ impl VoterTransport for FailoverService {
         }
         self.forward(&nodes, step, resend).await?.map_or(response, Ok)
     }
-}
-
-fn encode_step(visitor: &Visitor, request: &SelfServiceRequest) -> Result<Zeroizing<Vec<u8>>, AppError> {
-    codec::encode(FORWARDED_KIND, &(ForwardedVisitor::from(visitor), request))
-        .map(Zeroizing::new)
-        .map_err(AppError::internal)
 }
 
 fn resend_safety(request: &SelfServiceRequest) -> ResendSafety {

@@ -66,10 +66,12 @@ enum CommandMetric {
 impl CommandMetric {
     fn for_action(action: &Action) -> Self {
         match action {
-            Action::CountAttempt { .. } | Action::CountMethodAttempt(_) => Self::Attempt,
-            Action::DecideAttempt { right, .. } | Action::DecideMethodAttempt { right, .. } => {
-                Self::Decision(*right)
+            Action::CountAttempt { .. } | Action::CountMethodAttempt(_) | Action::CountNamedAttempt(_) => {
+                Self::Attempt
             }
+            Action::DecideAttempt { right, .. }
+            | Action::DecideMethodAttempt { right, .. }
+            | Action::DecideNamedAttempt { right, .. } => Self::Decision(*right),
             Action::CloseTicket { ticket, result } => Self::Ticket(*ticket, result.clone()),
             _ => Self::Nothing,
         }

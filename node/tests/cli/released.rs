@@ -11,6 +11,7 @@ mod mock_node;
 mod openapi;
 mod outputs;
 mod running;
+mod safe_defaults;
 mod settings;
 mod voters;
 mod written;

@@ -42,6 +42,11 @@ impl Visitor {
     }
 
     /// Starts a task and enters the user name.
+    /// Submits a form with the hidden fields of the current page.
+    pub(crate) async fn send(&mut self, path: &str, fields: &[(&str, &str)]) -> u16 {
+        self.inner.send(&self.site, path, fields).await.as_u16()
+    }
+
     pub(crate) async fn start(&mut self, task: &str, name: &str) -> u16 {
         self.inner.identify(&self.site, task, name).await.as_u16()
     }

@@ -34,6 +34,7 @@ mod offline;
 pub mod passwords;
 mod patch;
 mod personal_data;
+mod protections;
 mod reports;
 mod role_groups;
 mod roles;
@@ -45,6 +46,7 @@ mod validation_error;
 mod validator;
 mod webhooks;
 mod workflow_bundle;
+pub mod written;
 
 pub use branding::{
     AccentColours, Branding, Colour, ColourScheme, ImageFormat, Logo, LogoError, LowContrastError,
@@ -67,7 +69,6 @@ pub use validation_error::{ConfigObjectKind, InvalidField, LimitUnit, Validation
 pub use workflow_bundle::{BundledQuestion, BundledWorkflows, MissingQuestionsError};
 
 use self::validation_error::range_error;
-use crate::authentication::method_attempt::{AttemptOrigin, GuessRules};
 use crate::config::admin_role::AdministratorGroup;
 
 use crate::policy::ManagementPolicy;
@@ -149,29 +150,7 @@ impl RealmConfig {
     /// The largest encoded size that a leader accepts.
     pub const MAX_BYTES: usize = 960 * 1024;
 
-    /// The rules against guesses at one place, for a user of this policy.
-    #[must_use]
-    pub fn guess_rules(&self, origin: AttemptOrigin, policy: Option<PolicyId>) -> GuessRules {
-        let (separate_counters, max_failures) = match (origin, policy.and_then(|id| self.policy(id))) {
-            (AttemptOrigin::SignIn, _) => {
-                (self.general.attempts.staff_separate_counters, self.general.attempts.staff_max_failures)
-            }
-            (_, Some(policy)) => (policy.safeguards.separate_counters, policy.safeguards.max_failures),
-            (_, None) => (false, None),
-        };
-        GuessRules { separate_counters, max_failures }
-    }
-
-    /// Whether some rule spares the browsers in which a user has succeeded.
-    #[must_use]
-    pub fn remembers_browsers(&self) -> bool {
-        let policy_rules =
-            |policy: &ManagementPolicy| self.guess_rules(AttemptOrigin::SelfService, Some(policy.id));
-        self.guess_rules(AttemptOrigin::SignIn, None).is_enabled()
-            || self.policies.iter().map(policy_rules).any(GuessRules::is_enabled)
-    }
-
-    /// The configuration of a new realm.
+    /// The configuration with which a realm's log begins. The raise to feature level 12 adds the safeguards.
     #[must_use]
     pub fn empty() -> Self {
         Self {

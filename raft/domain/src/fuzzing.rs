@@ -43,7 +43,14 @@ pub fn config_json(data: &[u8]) {
     }
     if let Ok(patch) = serde_json::from_slice::<serde_json::Value>(data) {
         // The second time, the patch meets the objects that it has added.
-        drop(RealmConfig::empty().with_patch(&patch).and_then(|config| config.with_patch(&patch)));
+        let level = crate::types::feature_level::FeatureLevel::CURRENT;
+        let defaults =
+            crate::config::written::SafeDefaults::at_level(level, crate::types::time::Timestamp(0));
+        drop(
+            RealmConfig::empty()
+                .with_patch(&patch, defaults)
+                .and_then(|config| config.with_patch(&patch, defaults)),
+        );
     }
     roundtrip_json::<NewNode>(data);
 }

@@ -3,7 +3,7 @@
 //! [`workflow`] is what they can do, step by step. [`qa`] has the security questions, whose answers are kept in a
 //! [`profile`]. [`password_policy`], [`password_rules`] and [`generated_password`] are about new passwords.
 //! [`methods`] is the list by which they prove who they are. A new policy can begin with a [`preset`]. [`safeguards`] hold
-//! whatever they prove. [`helpdesk`] is what operators may do for the users. New employees can get a link for their
+//! whatever they prove, and it has the [`recommended`] ones. [`helpdesk`] is what operators may do for the users. New employees can get a link for their
 //! [`first_password`].
 
 pub mod enforcement;
@@ -17,6 +17,7 @@ pub mod password_rules;
 pub mod preset;
 pub mod profile;
 pub mod qa;
+pub mod recommended;
 mod required_factor;
 pub mod safeguards;
 pub mod scope;

@@ -4,6 +4,7 @@
 //! Invariant: the cells contain the whole state. Storage keeps cells and returns them, and never looks inside.
 
 pub mod absence;
+pub mod allowance;
 pub mod apply;
 pub mod approval;
 pub mod audit;
@@ -45,7 +46,9 @@ use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::grant::TrustRecord;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
-use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
+use crate::authentication::method_attempt::{
+    FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts, TypedNames,
+};
 use crate::authentication::objection::ObjectionRecord;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
@@ -151,6 +154,10 @@ tables! {
         retention_hold: Option<RetentionHold> as RetentionHold => RetentionHold, cell!(RetentionHold), [], Keep;
         /// When an operator last chose this state over a newer copy. It only rises.
         rollback_accepted_at: Option<Timestamp> as RollbackAcceptedAt => Timestamp, cell!(RollbackAcceptedAt), [], Keep;
+        allowance: Option<Arc<allowance::RealmAllowance>> as Allowance => Arc<allowance::RealmAllowance>,
+            cell!(Allowance), [], Keep;
+        /// Since when the realm remembers passwords for a domain's history, which no policy asks for.
+        domain_history_since: Option<Timestamp> as DomainHistorySince => Timestamp, cell!(DomainHistorySince), [], Keep;
     }
 
     tables per_user: false {
@@ -238,6 +245,8 @@ tables! {
         /// Groups and OUs, by their configured names.
         objects: KnownObject(connection: ConnectionId, name: DistinguishedName) => Arc<known_objects::KnownObject>,
             cell!(KnownObject), [], Keep;
+        typed_names: TypedNames(user: KeyedHash) => TypedNames,
+            cell!(TypedNames), [When(|typed, at| at >= typed.until)], Keep;
     }
 
     // In a large realm these are nearly all of the state, so work on the whole state neither sorts nor copies them. Their encoded keys
@@ -258,5 +267,7 @@ tables! {
         had_factor: HadFactor(user: KeyedHash) => (), HAD_FACTOR_FORMAT, [WithUser(|user| *user)], Keep;
         invitations: Invitation(user: KeyedHash) => invitation::Invitation,
             cell!(Invitation), [WithUser(|user| *user)], Keep;
+        user_allowances: UserAllowance(user: KeyedHash) => allowance::UserAllowance,
+            cell!(UserAllowance), [WithUser(|user| *user)], Keep;
     }
 }

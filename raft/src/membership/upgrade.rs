@@ -23,6 +23,8 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::finding::Finding;
+use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -64,6 +66,14 @@ impl Member {
             // Learners get it with the voters' findings.
             if self.state().level() < FeatureLevel::CURRENT && self.role() == NodeRole::Voter {
                 finding = upgrade_finding(&self.query_all_levels(&self.state()).await);
+            }
+            if self.state().awaits_allowances() && self.role() == NodeRole::Voter {
+                let what = "The upgrade is not finished: until it is, every phone number in the directory counts, and no protected account is newly excluded.";
+                finding = Some(Finding::new(
+                    FindingCode::UpgradeUnfinished,
+                    what,
+                    "Run passquorum upgrade finalise again.",
+                ));
             }
             self.board.set("upgrade", finding.into_iter().collect());
             sleep(NOTICE_INTERVAL).await;

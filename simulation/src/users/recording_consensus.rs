@@ -4,14 +4,20 @@ use super::mailer::code_in;
 use crate::fact_log::{Fact, FactLog, RunNumber};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::lockout::AttemptVerdict;
+use passquorum_domain::authentication::method_attempt::MethodAttempt;
 use passquorum_domain::email::EmailMessage;
 use passquorum_domain::ports::{ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::state::outcome::CommandOutcome;
+use passquorum_domain::types::ids::AttemptId;
 use passquorum_domain::types::ids::{EmailId, NodeId, RequestId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use uuid::Uuid;
 
 tokio::task_local! {
@@ -24,9 +30,15 @@ pub(super) struct RecordingConsensus {
     pub(super) ledger: Arc<FactLog>,
     /// Opens the queued emails.
     pub(super) vault: Arc<dyn Vault>,
+    /// The attempts that fail without a check, because their account is locked under another name.
+    pub(super) barred: Mutex<BTreeSet<AttemptId>>,
 }
 
 impl RecordingConsensus {
+    fn barred(&self) -> MutexGuard<'_, BTreeSet<AttemptId>> {
+        self.barred.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Records an email that a node wants to queue, and returns it.
     fn unseal(&self, id: EmailId, content: &Sealed) -> Option<EmailMessage> {
         let plaintext = self.vault.open(KeyPurpose::Mail, id.0.as_bytes(), content).ok()?;
@@ -51,6 +63,12 @@ impl Consensus for RecordingConsensus {
         let run = RUN.try_with(|run| *run).ok();
         let mut when_done = None;
         let mut when_taken_again = None;
+        let count = |attempt: &MethodAttempt| {
+            if let Some(run) = run {
+                self.ledger.note(Fact::RunSubject(run, attempt.counter));
+            }
+            Some(Fact::AttemptCounted(node, attempt.id, attempt.counter))
+        };
         match &command.action {
             Action::DecideAttempt { attempt, target: AttemptTarget::User(subject), right } => {
                 self.ledger.note(Fact::AttemptChecked(node, *attempt, *subject, *right));
@@ -59,12 +77,14 @@ impl Consensus for RecordingConsensus {
             Action::DecideMethodAttempt { attempt, right } if *right || attempt.method.is_some() => {
                 self.ledger.note(Fact::AttemptChecked(node, attempt.id, attempt.counter, *right));
             }
-            Action::CountMethodAttempt(attempt) => {
-                if let Some(run) = run {
-                    self.ledger.note(Fact::RunSubject(run, attempt.counter));
+            Action::DecideNamedAttempt { attempt, right } => {
+                let MethodAttempt { id, counter, method, .. } = attempt.account;
+                if *right || (method.is_some() && !self.barred().contains(&id)) {
+                    self.ledger.note(Fact::AttemptChecked(node, id, counter, *right));
                 }
-                when_done = Some(Fact::AttemptCounted(node, attempt.id, attempt.counter));
             }
+            Action::CountMethodAttempt(attempt) => when_done = count(attempt),
+            Action::CountNamedAttempt(attempt) => when_done = count(&attempt.account),
             Action::LiftLock(subject) => drop(self.ledger.note(Fact::LockoutLifted(*subject))),
             Action::CountAttempt { attempt, target: AttemptTarget::User(subject), .. } => {
                 if let Some(run) = run {
@@ -108,8 +128,15 @@ impl Consensus for RecordingConsensus {
             _ => {}
         }
         let outcome = self.inner.propose(command).await;
-        if let (Ok(Ok(_)), Some(fact)) = (&outcome, when_done) {
-            self.ledger.note(fact);
+        match (&outcome, when_done) {
+            (
+                Ok(Ok(CommandEffect::Attempt(AttemptVerdict::Barred { .. }))),
+                Some(Fact::AttemptCounted(_, id, _)),
+            ) => {
+                self.barred().insert(id);
+            }
+            (Ok(Ok(_)), Some(fact)) => drop(self.ledger.note(fact)),
+            _ => {}
         }
         if let (Ok(Ok(_)), Some((again, fact))) = (&outcome, when_taken_again)
             && let Ok(Ok(_)) = self.inner.propose(again).await

@@ -105,6 +105,7 @@ impl SimulatedSites {
     ) -> Result<(passquorum_sites::Sites, Option<EmailSender>), VaultError> {
         let keyring = Arc::new(self.keys.ring(&ports.entropy)?);
         let consensus: Arc<dyn Consensus> = Arc::new(RecordingConsensus {
+            barred: Default::default(),
             inner: with_bug(Arc::clone(&ports.cluster) as _, self.plant),
             ledger: Arc::clone(&self.ledger),
             vault: Arc::clone(&keyring) as _,

@@ -88,6 +88,7 @@ async fn the_simulated_directory_conforms() {
         password: password(&format!("Start-Passw0rd-{number}")),
     };
     let rules = |source, min_length| DomainPasswordRules {
+        resets_skip_history: false,
         source,
         min_length,
         complexity: true,

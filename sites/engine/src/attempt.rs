@@ -14,10 +14,13 @@ use failure::FailureDetail;
 use futures::future::{OptionFuture, join};
 use limits::SourceAttempts;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
-use passquorum_domain::authentication::method_attempt::{GuessableMethod, MethodAttempt};
+use passquorum_domain::authentication::method_attempt::{
+    GuessableMethod, MethodAttempt, NameKeys, NamedAttempt,
+};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::random_uuid;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
@@ -27,7 +30,7 @@ use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::{Builder, Uuid};
 
-/// An attempt that the cluster has counted. A secret may only be checked with one of these.
+/// An attempt that the cluster has counted. A secret may only be checked with one of these, and only if it [admits](Self::admit) the user.
 #[derive(Serialize, Deserialize)]
 pub struct CountedAttempt {
     attempt: AttemptId,
@@ -44,6 +47,10 @@ pub struct CountedAttempt {
     next_refusal: Option<Rejection>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     source: Option<SourceAttempts>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    name: Option<NameKeys>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_barred: bool,
 }
 
 /// The ids of an attempt and of the command that counts it. A repetition with the same ids is not another attempt.
@@ -113,11 +120,17 @@ impl UncountedAttempt<'_> {
             self.check_locks().await?;
         }
         let detail = ports.seal_detail(self.note)?;
+        let name = self.claimant.shown_name(ports);
         let (effect, details) = loop {
             let AttemptIds { request, attempt } = ids;
             let details = self.method_attempt(attempt).await?;
             let plain = Action::CountAttempt { attempt, target: AttemptTarget::User(subject), policy };
-            let action = details.clone().map_or(plain, Action::CountMethodAttempt);
+            let action = match (details.clone(), name) {
+                (Some(account), Some(name)) => {
+                    Action::CountNamedAttempt(Box::new(NamedAttempt { account: *account, name }))
+                }
+                (details, _) => details.map_or(plain, Action::CountMethodAttempt),
+            };
             match ports.commit_with_id(request, actor.clone(), action, Some(detail.clone())).await {
                 // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
                 Err(error) if error.until.is_some_and(|until| until <= ports.now()) => {
@@ -126,11 +139,14 @@ impl UncountedAttempt<'_> {
                 other => break (other.map_err(explain_unknown_outcome)?, details),
             }
         };
-        let CommandEffect::Attempt(AttemptVerdict::Counted { remaining }) = effect else {
+        let CommandEffect::Attempt(
+            verdict @ (AttemptVerdict::Counted { remaining } | AttemptVerdict::Barred { remaining }),
+        ) = effect
+        else {
             return Err(AppError::internal(format!("an attempt was answered with {effect:?}")));
         };
         let next_refusal = match details.as_deref().filter(|_| remaining == 0) {
-            Some(last) => ports.current_state().await?.attempt_rejection(last, ports.now()),
+            Some(last) => self.shown_rejection(&*ports.current_state().await?, last),
             None => None,
         };
         Ok(CountedAttempt {
@@ -141,6 +157,8 @@ impl UncountedAttempt<'_> {
             details,
             next_refusal,
             source,
+            name,
+            is_barred: matches!(verdict, AttemptVerdict::Barred { .. }),
         })
     }
 
@@ -148,7 +166,7 @@ impl UncountedAttempt<'_> {
         let app = self.app;
         let config = self.config;
         let password_limit = match self.method {
-            Some(GuessableMethod::Password) if config.general.attempts.one_password_counter => {
+            Some(GuessableMethod::Password) if config.general.attempts.limits_passwords() => {
                 app.domain_lockouts.password_limit(&app.ports, config).await
             }
             _ => None,
@@ -169,10 +187,20 @@ impl UncountedAttempt<'_> {
             let until = ports.locked_until(AttemptTarget::User(self.claimant.counter)).await?;
             return Ok(until.map(|until| Rejection::Locked { until }));
         };
-        if ports.consensus.local_state().attempt_rejection(details, ports.now()).is_none() {
+        if self.shown_rejection(&ports.consensus.local_state(), details).is_none() {
             return Ok(None);
         }
-        Ok(ports.current_state().await?.attempt_rejection(details, ports.now()))
+        Ok(self.shown_rejection(&*ports.current_state().await?, details))
+    }
+
+    fn shown_rejection(&self, state: &RealmState, account: &MethodAttempt) -> Option<Rejection> {
+        let ports = &self.app.ports;
+        match self.claimant.shown_name(ports) {
+            Some(name) => {
+                state.named_attempt_rejection(&NamedAttempt { account: account.clone(), name }, ports.now())
+            }
+            None => state.attempt_rejection(account, ports.now()),
+        }
     }
 }
 
@@ -182,6 +210,12 @@ fn explain_unknown_outcome(error: AppError) -> AppError {
 }
 
 impl CountedAttempt {
+    /// What the secret is checked against. Nothing if the account is locked under another of its names: the attempt then fails as
+    /// one for an unknown name does.
+    pub(crate) fn admit<T>(&self, user: Option<T>) -> Option<T> {
+        user.filter(|_| !self.is_barred)
+    }
+
     /// Commits the result. It is no error if the counter is gone by now, because the helpdesk or a successful attempt reset it: this
     /// attempt was counted before it was checked. An attempt without a `failure` was right.
     pub(crate) async fn commit_result(
@@ -208,9 +242,13 @@ impl CountedAttempt {
         let target = AttemptTarget::User(self.subject);
         let default_actor = || if is_correct { Actor::User(self.subject) } else { Actor::Anonymous };
         let actor = self.operator.clone().unwrap_or_else(default_actor);
-        let action = match self.details.clone() {
-            Some(attempt) => Action::DecideMethodAttempt { attempt, right: is_correct },
-            None => Action::DecideAttempt { attempt: self.attempt, target, right: is_correct },
+        let action = match (self.details.clone(), self.name) {
+            (Some(account), Some(name)) => Action::DecideNamedAttempt {
+                attempt: Box::new(NamedAttempt { account: *account, name }),
+                right: is_correct,
+            },
+            (Some(attempt), None) => Action::DecideMethodAttempt { attempt, right: is_correct },
+            (None, _) => Action::DecideAttempt { attempt: self.attempt, target, right: is_correct },
         };
         ports.commit_with_detail(actor, action, detail).await.map(drop).map_err(explain_unknown_outcome)
     }

@@ -1,6 +1,5 @@
 //! Changes to the configuration, the checks before them, and their history.
 
-pub mod alerts;
 pub mod attack_paths;
 pub mod bundles;
 pub mod connected_systems;
@@ -10,6 +9,7 @@ pub mod directory_names;
 pub(crate) mod directory_trial;
 pub mod editing;
 pub mod exchange_online;
+pub mod finalise;
 pub mod foreign_members;
 pub mod history;
 mod judgement;

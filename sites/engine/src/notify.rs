@@ -3,6 +3,7 @@
 //! Invariants: an email is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
 //! so that neither an email nor the time to queue it reveals who has an account; a task never fails because an email could not be written.
 
+pub mod alerts;
 mod language;
 pub mod objection_link;
 mod owner;

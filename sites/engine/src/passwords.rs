@@ -17,6 +17,7 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::Message;
 use crate::ports::Ports;
 use crate::users;
+use passquorum_domain::authentication::password_record::PasswordRecord;
 
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
@@ -80,8 +81,12 @@ impl UserRules {
         serving: Option<&ManagementPolicy>,
         directory: &dyn Directory,
         record: UserRecord,
-        domain: DomainPasswordRules,
+        mut domain: DomainPasswordRules,
     ) -> Result<Self, DirectoryError> {
+        if domain.resets_skip_history && domain.history > 0 && ports.has_safe_defaults() {
+            let remembered = std::mem::take(&mut domain.history).min(PasswordRecord::MAX_PASSWORDS);
+            domain.further.push(Rule::History(rule::HistoryRule { remembered }));
+        }
         let memberships = read_memberships(ports, config, directory, &record).await?;
         let connection = record.user.connection;
         let selected = config.password_policies_of(connection, &memberships.restricting());
@@ -158,6 +163,14 @@ impl UserRules {
     }
 
     #[must_use]
+    /// How many passwords the realm has to remember.
+    fn history_len(&self) -> u32 {
+        let of_domain = self.domain_rules().into_iter().flat_map(|domain| &domain.further);
+        let of_domain =
+            of_domain.map(|rule| if let Rule::History(rule) = rule { rule.remembered } else { 0 });
+        self.policies().map(PasswordPolicy::history_len).chain(of_domain).max().unwrap_or_default()
+    }
+
     pub fn owner(&self) -> &AccountDetails {
         &self.owner
     }

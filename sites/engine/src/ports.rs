@@ -241,6 +241,11 @@ impl Ports {
         Ok(state.config().cloned().ok_or(Rejection::NoRealm)?)
     }
 
+    /// Whether the upgrade to feature level 12 is finalised, as far as this node knows.
+    pub fn has_safe_defaults(&self) -> bool {
+        self.consensus.local_state().level().has_safe_defaults()
+    }
+
     /// The configuration as this node knows it: for texts, never for decisions.
     #[must_use]
     pub fn local_config(&self) -> Option<Arc<RealmConfig>> {

@@ -316,7 +316,7 @@ impl<'a> RunContext<'a> {
             app,
             progress,
             origin: visitor.origin(),
-            location: visitor.location(&run_config.config),
+            location: visitor.location(&app.ports, &run_config.config),
             request_id: visitor.request_id(),
             browser: visitor.unique_browser(),
             run_config,

@@ -3,7 +3,7 @@
 pub mod list;
 pub mod revocation;
 
-use crate::configuration::alerts;
+use crate::notify::alerts;
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::ports::AdmissionError;

@@ -4,8 +4,10 @@
 pub(crate) mod closed_account;
 pub mod contact;
 pub mod credential_content;
+pub(crate) mod current_password;
 pub mod decoy;
 mod decoy_user;
+pub(crate) mod directory_number;
 pub mod domain_lockouts;
 pub(crate) mod id_owners;
 pub mod identity;
@@ -40,6 +42,7 @@ use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, Re
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::ids::PolicyId;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
@@ -74,6 +77,7 @@ pub struct DirectoryMatches {
     others: Vec<DirectoryMatch>,
     /// The groups that an issuer has claimed for the user at a recent sign-in. They protect the user, and give no role.
     claimed_groups: Vec<RoleScope>,
+    excepting_policies: Vec<PolicyId>,
     /// For the ids of groups and OUs.
     state: Arc<RealmState>,
     other_domains: Box<OtherDomains>,
@@ -83,14 +87,18 @@ impl DirectoryMatches {
     pub(crate) fn new(ports: &Ports, mut matches: impl Iterator<Item = DirectoryMatch>) -> Option<Self> {
         let first = matches.next()?;
         // A node without the realm key fails at the next use of the subject, before any change.
-        let claimed_groups = subject(ports, &first.record.user)
-            .map(|subject| ports.consensus.local_state().claimed_groups(subject, ports.now()).to_vec())
+        let state = ports.consensus.local_state();
+        let (claimed_groups, excepting_policies) = subject(ports, &first.record.user)
+            .map(|subject| {
+                (state.claimed_groups(subject, ports.now()).to_vec(), state.excepting_policies(subject))
+            })
             .unwrap_or_default();
         Some(Self {
             first,
             others: matches.collect(),
             claimed_groups,
-            state: ports.consensus.local_state(),
+            excepting_policies,
+            state,
             other_domains: Box::new(OtherDomains::new(ports)),
         })
     }

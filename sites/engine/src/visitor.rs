@@ -11,7 +11,7 @@ pub use form::FormData;
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use origin::{Intermediary, UNKNOWN_ADDRESS, VisitorOrigin};
+use origin::{Intermediary, VisitorOrigin};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::random_uuid;
@@ -34,6 +34,9 @@ pub struct Visitor {
     /// Whether the visitor talks to a program. A DMZ node cannot send this either.
     #[serde(skip)]
     is_program: bool,
+    /// Whether `source` is a proxy that the node does not trust, so that the visitor may be anywhere.
+    #[serde(skip)]
+    is_behind_proxy: bool,
 }
 
 /// A visitor between two nodes that hold keys, with the fields that a DMZ node cannot send.
@@ -59,7 +62,14 @@ impl From<ForwardedVisitor> for Visitor {
 impl Visitor {
     /// A visitor with a browser.
     pub fn new(request: Uuid, browser: BrowserId, origin: VisitorOrigin) -> Self {
-        Self { request, browser, source: origin.address, via: origin.via, is_program: false }
+        Self {
+            request,
+            browser,
+            source: origin.address,
+            via: origin.via,
+            is_program: false,
+            is_behind_proxy: false,
+        }
     }
 
     /// A visitor who talks to a program with an API token. Only the same program can continue a run that they start.
@@ -68,13 +78,30 @@ impl Visitor {
             Actor::ApiToken(id) => (BrowserId::for_program(ports, id.0)?, Some(Intermediary::Program(*id))),
             _ => (BrowserId::for_program(ports, Uuid::nil())?, None),
         };
-        Ok(Self { request: random_uuid(&*ports.entropy), browser, source, via, is_program: true })
+        Ok(Self {
+            request: random_uuid(&*ports.entropy),
+            browser,
+            source,
+            via,
+            is_program: true,
+            is_behind_proxy: false,
+        })
     }
 
     /// The same visitor, reported by another node.
     #[must_use]
     pub fn via_node(self, node: NodeId) -> Self {
         Self { via: Some(Intermediary::Node(node)), ..self }
+    }
+
+    #[must_use]
+    pub fn behind_proxy(self, is_behind_proxy: bool) -> Self {
+        Self { is_behind_proxy, ..self }
+    }
+
+    /// Whether a proxy that the node does not trust has forwarded the request.
+    pub fn is_behind_proxy(&self) -> bool {
+        self.is_behind_proxy
     }
 
     /// The id of the request.
@@ -103,16 +130,13 @@ impl Visitor {
         (!self.is_program).then_some(self.browser)
     }
 
-    /// The address that a DMZ node reports does not count, since that node is not trusted.
-    pub fn location(&self, config: &RealmConfig) -> Location {
-        let networks = &config.general.inside_networks;
-        let has_inside_address = self.source != UNKNOWN_ADDRESS
-            && (networks.is_empty() || networks.iter().any(|network| network.contains(self.source)));
-        match self.via {
-            Some(Intermediary::Node(_)) => Location::Outside,
-            _ if self.is_program || has_inside_address => Location::Inside,
-            _ => Location::Outside,
-        }
+    pub fn location(&self, ports: &Ports, config: &RealmConfig) -> Location {
+        let has_safe_defaults = ports.has_safe_defaults();
+        // The realm's own trials and the operator on the node's host.
+        let is_local = self.is_program && self.via.is_none();
+        let is_inside = self.origin().is_inside(&config.general, has_safe_defaults)
+            && !(self.is_behind_proxy && has_safe_defaults);
+        if is_local || is_inside { Location::Inside } else { Location::Outside }
     }
 
     pub fn origin(&self) -> VisitorOrigin {

@@ -52,6 +52,7 @@ pub fn service_answers(data: &[u8]) {
         }
     }
     kerberos::fuzzing::ticket(data);
+    kerberos::password_test::fuzz(data);
     if let Ok(request) = kerberos::KerberosRequest::parse(data) {
         // Without a name no key is derived, which would take most of the time.
         assert!(

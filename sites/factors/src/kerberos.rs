@@ -10,6 +10,7 @@ mod fake_request;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 mod pac;
+pub mod password_test;
 #[cfg(test)]
 mod tests;
 

@@ -67,7 +67,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
             "Behind a proxy or NAT, many users share one address.",
             setting_inputs::inputs(SOURCE_LIMIT_PREFIX, settings::LOCKOUT_SETTINGS, &general.source_limit),
         ).in_tab("Limits"),
-        FormSection::new("Protect sign-ins from guessing and lockout attacks", "", setting_inputs::inputs(ATTEMPTS_PREFIX, settings::ATTEMPT_SETTINGS, &general.attempts)).in_tab("Limits"),
+        FormSection::new("Guessing at the sign-in", "", setting_inputs::inputs(ATTEMPTS_PREFIX, settings::ATTEMPT_SETTINGS, &general.attempts)).in_tab("Limits"),
         section("Company network", "The Safeguards page limits what users can do outside the company network.", settings::NETWORK_SETTINGS).in_tab("Limits"),
         daily_tasks_section(general).in_tab("Daily tasks"),
         section("Nodes", "", settings::NODE_SETTINGS).in_tab("Nodes and logs"),

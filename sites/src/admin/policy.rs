@@ -162,9 +162,7 @@ pub(super) async fn submit_form(
     let mut safeguards_note = None;
     let policy = if is_creation_form {
         let mut policy = read_name_and_scope(&mut fields, &current, &config);
-        if let Some(preset) = preset::read(&fields) {
-            preset.apply(&mut policy, default_policy::has_passkeys(&factors));
-        }
+        preset::read(&fields).unwrap_or(PolicyPreset::Standard).set_up(&mut policy, factors.has_passkeys());
         safeguards_note = safeguards::inherit(&context.app.ports, &config, &mut policy);
         policy
     } else {

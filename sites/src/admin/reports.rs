@@ -13,7 +13,6 @@ use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
-use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
@@ -66,12 +65,6 @@ impl ReportPage {
 
     fn has_registration_period(&self) -> bool {
         self.config.policies.iter().any(|policy| policy.safeguards.registration_days.is_some())
-    }
-
-    fn lacks_company_networks(&self) -> bool {
-        self.form.kind == ReportKind::UserMethods
-            && self.config.general.inside_networks.is_empty()
-            && self.config.policies.iter().any(|policy| policy.requires_more(Location::Outside))
     }
 
     fn has_period(&self) -> bool {

@@ -24,6 +24,7 @@ use findings::SetupFinding;
 use http::{StatusCode, header};
 use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DirectoryKind;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -161,6 +162,11 @@ impl SetupContext {
         } else {
             forms::sections(&app.ports, step, &config, kind)
         };
+        if step == SetupStep::Organisation
+            && request.visitor().location(&app.ports, &config) == Location::Outside
+        {
+            sections.push(forms::networks_section(&config.general, &request.visitor()));
+        }
         let ca_source = submission
             .as_ref()
             .map(|(fields, _)| fields.text(discovery::CA_SOURCE_FIELD))

@@ -8,10 +8,10 @@
 //! sends a right one that this node knows. Now and then the realm records when a token was last used.
 
 use super::lease::StateLease;
-use super::monitors::can_monitor;
+use super::monitors::{can_monitor, monitoring_peer};
 use super::problem::ApiError;
 use super::{ApiAccess, ApiState};
-use crate::extract::source::{LocalOperator, PeerAddress, client_ip, rate_limit_key, with_limit_kind};
+use crate::extract::source::{LocalOperator, rate_limit_key, with_limit_kind};
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -100,13 +100,9 @@ impl ApiGuard {
         };
         let is_throttled = self.sources.has_too_many_wrong_tokens(&permit, self.ports.clock.now());
         let is_local = request.extensions().get::<LocalOperator>().is_some();
-        // An address that a proxy reports is good enough for limits, but proves nothing.
-        let source = client_ip(&request, self.sources.settings());
-        let is_direct =
-            request.extensions().get::<PeerAddress>().is_some_and(|peer| peer.0.to_canonical() == source);
         if self.access == ApiAccess::Monitor
-            && is_direct
-            && can_monitor(&self.ports.consensus.local_state(), source)
+            && monitoring_peer(&request, self.sources.settings())
+                .is_some_and(|peer| can_monitor(&self.ports.consensus.local_state(), peer))
         {
             return next.run(request).await;
         }

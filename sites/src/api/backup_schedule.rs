@@ -14,7 +14,8 @@ use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupStat
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::configuration::{alerts, unlikely_values};
+use passquorum_sites_engine::configuration::unlikely_values;
+use passquorum_sites_engine::notify::alerts;
 use serde_json::json;
 
 /// `GET /api/v1/backups/schedule`.

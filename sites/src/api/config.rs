@@ -12,6 +12,7 @@ use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, ETAG};
 use http::{HeaderMap, HeaderValue};
+use passquorum_domain::config::written::{SafeDefaults, write_config};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::ProposeError;
 use passquorum_domain::state::audit::Actor;
@@ -23,6 +24,7 @@ use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, Edi
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -38,11 +40,11 @@ pub(super) async fn get_config(
 }
 
 /// Hides the paths of webhooks' URLs, which may contain tokens, from callers who may not change them.
-pub(super) fn redact_for(caller: &ApiCaller, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
+pub(super) fn redact_for(caller: &ApiCaller, config: &RealmConfig) -> Value {
     if caller.scopes.contains(&ApiScope::Config) {
-        return Arc::clone(config);
+        return write_config(config);
     }
-    Arc::new(config.without_webhook_paths())
+    write_config(&config.without_webhook_paths())
 }
 
 /// `PUT /api/v1/config`: replaces the whole configuration. The `revision` in the body is ignored.
@@ -54,10 +56,14 @@ pub(super) async fn replace_config(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let config: RealmConfig = body.json()?;
+    let mut config: RealmConfig = body.json()?;
+    let written = body.json()?;
+    let (current, defaults) = read_defaults(&ports).await?;
+    let problems = defaults.map(|defaults| defaults.complete_config(&mut config, &written, &current));
     let change = ConfigChange::Replace(Box::new(config));
     let edit = ConfigEdit {
         abandon_profiles,
+        problems: problems.unwrap_or_default(),
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
     commit_edit(&ports, caller.actor, edit).await
@@ -82,9 +88,13 @@ pub(super) async fn submit_change(
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let ConfigChangeRequest { base, change, comment, dry_run } = body.json()?;
+    let ConfigChangeRequest { base, mut change, comment, dry_run } = body.json()?;
+    let written = body.json::<Value>()?.get_mut("change").map(Value::take).unwrap_or_default();
+    let (current, defaults) = read_defaults(&ports).await?;
+    let problems = defaults.map(|defaults| defaults.complete_change(&mut change, &written, &current));
     let edit = ConfigEdit {
         abandon_profiles,
+        problems: problems.unwrap_or_default(),
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
     submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), dry_run).await
@@ -110,16 +120,21 @@ pub(super) async fn patch_config(
 ) -> Result<Response, ApiError> {
     let Query(PatchQuery { comment, dry_run }) = query
         .map_err(|_| ApiError::bad_input("query", "use dry_run=true, a comment of one line, or nothing"))?;
-    let patch: serde_json::Value = body.json()?;
-    let current = ports.current_config().await?;
+    let patch: Value = body.json()?;
+    let (current, defaults) = read_defaults(&ports).await?;
     let base = parse_if_match(&headers)?.map_or(current.revision, Revision);
     if base != current.revision {
         return Err(EditError::Stale(current).into());
     }
-    let next =
-        current.with_patch(&patch).map_err(|problem| ApiError::bad_input(&problem.field, problem.message))?;
+    let next = current
+        .with_patch(&patch, defaults)
+        .map_err(|problem| ApiError::bad_input(&problem.field, problem.message))?;
     // A script that repeats its patch must not use up the history.
-    let dry_run = dry_run || next == *current;
+    let mut effective = next.clone();
+    if defaults.is_some() {
+        effective.turn_protections_on();
+    }
+    let dry_run = dry_run || effective == *current;
     let change = ConfigChange::between(&current, next);
     let edit = ConfigEdit {
         abandon_profiles,
@@ -150,6 +165,15 @@ impl TryFrom<String> for ChangeComment {
         }
         Ok(Self(text))
     }
+}
+
+/// The present configuration, and what completes a whole object that is to replace a part of it.
+pub(super) async fn read_defaults(
+    ports: &Ports,
+) -> Result<(Arc<RealmConfig>, Option<SafeDefaults>), ApiError> {
+    let state = ports.current_state().await?;
+    let config = Arc::clone(state.config().ok_or_else(no_realm)?);
+    Ok((config, SafeDefaults::at_level(state.level(), ports.now())))
 }
 
 pub(super) async fn commit_edit(ports: &Ports, actor: Actor, edit: ConfigEdit) -> Result<Response, ApiError> {

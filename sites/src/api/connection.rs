@@ -24,6 +24,7 @@ use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin
 use passquorum_sites_engine::configuration::portable;
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::str::FromStr;
@@ -186,7 +187,10 @@ pub(super) async fn import_portable_config(
             ldaps.bind_password = seal_password(&ports, connection.id, password)?;
         }
     }
-    let current = ports.current_config().await?;
+    let (current, defaults) = super::config::read_defaults(&ports).await?;
+    let written = body.secret_json::<Value>()?.get_mut("config").map(Value::take).unwrap_or_default();
+    // A sealed file cannot be edited, so an identity provider that demands nothing gets only the usual warning.
+    drop(defaults.map(|defaults| defaults.complete_config(&mut config, &written, &current)));
     let warnings = portable::adopt_secrets(&ports, &mut config.general, &current.general)?;
     let change = ConfigChange::Replace(Box::new(config));
     let origin = PasswordOrigin::Submitted(passwords.into_keys().collect());

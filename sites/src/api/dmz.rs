@@ -2,8 +2,8 @@
 
 use super::auth::ApiCaller;
 use super::keys;
-use super::monitors::can_monitor_dmz_node;
-use crate::extract::source::{LocalOperator, PeerAddress};
+use super::monitors::{can_monitor_dmz_node, direct_peer};
+use crate::extract::source::LocalOperator;
 use crate::routing::post;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
@@ -16,9 +16,6 @@ use passquorum_sites_engine::ports::Ports;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A proxy in a listed network would otherwise let the Internet in, so these count whether or not it is trusted.
-const PROXY_HEADERS: [&str; 4] = ["forwarded", "via", "x-forwarded-for", "x-real-ip"];
-
 /// Opens the routes to monitors that connect directly. Everyone else gets 404.
 pub fn restrict_to_monitors(routes: Router, ports: &Ports) -> Router {
     routes.route_layer(from_fn_with_state(Arc::clone(&ports.consensus), require_monitor))
@@ -29,12 +26,8 @@ async fn require_monitor(
     request: Request,
     next: Next,
 ) -> Response {
-    let is_proxied = PROXY_HEADERS.into_iter().any(|name| request.headers().contains_key(name));
-    let peer = request.extensions().get::<PeerAddress>().copied();
-    if is_proxied
-        || !peer
-            .is_some_and(|peer| can_monitor_dmz_node(&consensus.local_state(), consensus.node_id(), peer.0))
-    {
+    let peer = direct_peer(&request);
+    if !peer.is_some_and(|peer| can_monitor_dmz_node(&consensus.local_state(), consensus.node_id(), peer)) {
         return StatusCode::NOT_FOUND.into_response();
     }
     next.run(request).await

@@ -12,7 +12,6 @@ use axum::{Extension, Json};
 use http::HeaderMap;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
-use passquorum_domain::ports::Consistency;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
 use passquorum_sites_engine::configuration::service_secrets;
 use serde_json::Value;
@@ -39,9 +38,12 @@ pub(super) async fn put_factors(
     let mut json: Value = body.secret_json()?;
     let secrets = service_secrets::take_secret_edits(&mut json).map_err(ApiError::invalid_config)?;
     let mut factors: Box<FactorSettings> = RawBody(json.to_string().into()).secret_json()?;
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let current = &state.config().ok_or_else(no_realm)?.general;
-    let problems = service_secrets::fill_secrets(&ports, &mut factors, &current.factors, &secrets)?;
+    let (config, defaults) = super::config::read_defaults(&ports).await?;
+    let current = &config.general;
+    let mut problems = service_secrets::fill_secrets(&ports, &mut factors, &current.factors, &secrets)?;
+    problems.extend(
+        defaults.into_iter().flat_map(|defaults| defaults.complete_factors(&mut factors, &json, &config)),
+    );
     if !problems.is_empty() {
         return Err(ApiError::invalid_config(problems));
     }

@@ -1561,11 +1561,15 @@ paths:
     post:
       operationId: finaliseUpgrade
       tags: [nodes]
-      summary: Raises the feature level of the realm.
+      summary: Raises the feature level of the realm, and turns safeguards on.
       security: [{token: [nodes]}]
       x-body-limit: 65536
+      requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/FinaliseRequest'}}}}
       responses:
-        '200': {description: The level from now on., content: {application/json: {schema: {$ref: '#/components/schemas/Level'}}}}
+        '200': {description: 'The level from now on, and what has changed.', content: {application/json: {schema: {$ref: '#/components/schemas/Level'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '502': {$ref: '#/components/responses/Directory'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -3210,7 +3214,7 @@ components:
       properties:
         threshold: {type: integer, title: 'Lockout threshold'}
         duration: {$ref: '#/components/schemas/Span', title: 'Lockout duration'}
-        reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after', description: 'For a user, counted from the last failure. For an IP address, from the last attempt, or from the first failure if only failures count.'}
+        reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after', description: 'For a user, counted from the last failure. For an IP address, from the first failure.'}
     Policy:
       type: object
       additionalProperties: false
@@ -3275,10 +3279,10 @@ components:
       type: object
       additionalProperties: false
       properties:
-        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are not excluded, provided that the policy applies to them. All members count as privileged users.'}
+        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions for protected accounts', description: 'Protected accounts, such as Domain Admins, can use self-service only if they are in one of these groups. All members count as privileged users.'}
         require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
-        separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.'}
-        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
+        separate_counters: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000, and 100 by default. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
         registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.'}
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days from the first invitation', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
         registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.'}
@@ -3287,10 +3291,10 @@ components:
         verify_by_number: {type: boolean, title: 'Verify callers with their own methods', description: 'The operator gives the caller a number. The caller enters it on the Self-Service site and uses one of their methods. Requires “Operators must verify the caller first” in the policy.'}
         approvers: {type: array, items: {type: string, x-extensible-enum: [staff, manager]}, title: 'Approval for callers without a method', description: 'Approval is needed only when the operator verifies a caller manually. One approval is enough. Without approvers, or if the policy does not require caller verification, operators act alone.'}
         send_passcodes: {type: boolean, title: 'Email temporary access codes', description: 'Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.'}
-        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.'}
-        objection_link: {type: boolean, title: '“This was not me” link in notifications', description: 'The link blocks the user''s self-service for a day, suspends the methods involved and alerts the administrators.'}
-        limit_links: {type: boolean, title: 'Limit links for a first password', description: 'At most three links a day per account. Each one also sends a notification to the account''s mailbox.'}
-        exclude_protected: {type: boolean, title: 'Exclude protected accounts', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.'}
+        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay. Without a mail server there is no delay.'}
+        objection_link: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        limit_links: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        exclude_protected: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
         allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
         outside_private_address: {type: boolean, title: 'A private address as the second method outside the company network', description: 'After a strong method, a code to the user''s private address counts as the additional method. It never counts for a privileged user. It needs a mail server.'}
         outside_change_needs_method: {type: boolean, title: 'A strong method for password changes outside the company network', description: 'Users enter their password, and then pass one strong method.'}
@@ -3918,7 +3922,7 @@ components:
         source_limit: {$ref: '#/components/schemas/Lockout'}
         session: {$ref: '#/components/schemas/Span', title: 'Self-service session timeout', description: 'From the user''s first step to the last.'}
         mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
-        inside_networks: {type: array, items: {type: string}, title: 'Company networks', description: 'Such as 10.0.0.0/8. Without a list, every address counts as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor''s own IP address, not the load balancer''s.'}
+        inside_networks: {type: array, items: {type: string}, title: 'Company networks', description: 'Such as 10.0.0.0/8. Without a list, only private, link-local and loopback addresses count as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor''s own IP address, not the load balancer''s.'}
         monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. Except on DMZ nodes, loopback addresses and nodes whose cluster address is an IP address may too.'}
         logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
@@ -3948,10 +3952,10 @@ components:
       type: object
       additionalProperties: false
       properties:
-        source_counts_only_failures: {type: boolean, title: 'Count only failed attempts per IP address', description: 'An office that shares one address is then limited only by its failed attempts.'}
-        one_password_counter: {type: boolean, title: 'Stop wrong passwords before the domain locks the account', description: 'Each user''s wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached. The domain can still lock an account, for example after wrong passwords outside passquorum.'}
-        staff_separate_counters: {type: boolean, title: 'Protect administrators and operators from lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys or recovery codes. Administrators and operators can still use any other method in a browser in which they have passed or registered it.'}
-        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.'}
+        source_counts_only_failures: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        one_password_counter: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        staff_separate_counters: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
+        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000, and 100 by default. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.'}
     ReportSettings:
       type: object
       additionalProperties: false
@@ -4222,7 +4226,7 @@ components:
         timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'For each request; at most 20 seconds.'}
         user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User ID attribute', description: 'The directory attribute whose value replaces %ACCOUNT% in the requests to the provider.'}
         phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Phone number attributes', description: 'In order of preference, such as mobile and otherMobile.'}
-        registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
+        registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered', description: 'Without this, only a number in the directory counts, and only if the user cannot write it.'}
         number_format: {type: string, x-extensible-enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'The number replaces %TO% in the requests to the provider.'}
         country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
         allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
@@ -4294,9 +4298,9 @@ components:
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: '1 minute to 1 hour. An administrator whose last sign-in is older must sign in again before most changes. Changes to texts and appearance are among the exceptions.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
-        passcode_needs_password: {type: boolean, title: 'Administrators and operators cannot use a temporary access code without their password', description: 'Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.'}
+        passcode_needs_password: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
-        first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.'}
+        first_factor_needs_passcode: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. A caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
@@ -4642,7 +4646,23 @@ components:
     LaterCaStep: {type: object, additionalProperties: false, required: [action], properties: {action: {enum: [continue, cancel]}}}
     Generation: {type: object, additionalProperties: false, required: [generation], properties: {generation: {type: integer}}}
     CertificateEnd: {type: object, additionalProperties: false, required: [ends_at], properties: {ends_at: {$ref: '#/components/schemas/Time'}}}
-    Level: {type: object, additionalProperties: false, required: [level], properties: {level: {type: integer, minimum: 1}}}
+    FinaliseRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        dry_run: {type: boolean, default: false, description: 'Shows the changes, and makes none.'}
+        accept_outside: {type: boolean, default: false, description: 'Goes on although recent visitors then count as outside the company network.'}
+    Level:
+      type: object
+      additionalProperties: false
+      required: [level]
+      properties:
+        level: {type: integer, minimum: 1}
+        revision: {type: integer, minimum: 0, description: 'The revision in force.'}
+        differences: {type: array, items: {$ref: '#/components/schemas/ObjectDifference'}}
+        notes: {type: array, items: {type: string}, description: 'What the realm keeps allowing, and which safeguards stay off.'}
+        protected_accounts: {type: array, items: {type: string}, description: 'The protected accounts that keep self-service.'}
+        outside: {type: array, items: {type: string}, description: 'The recent visitors who then count as outside, with the setting that keeps them inside.'}
     UpgradeStatus:
       type: object
       additionalProperties: false

@@ -3,7 +3,7 @@
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::RawBody;
-use crate::extract::source::client_ip;
+use crate::extract::source::trace_source;
 use axum::extract::{FromRequest as _, Request};
 use axum::{Extension, Json};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -19,8 +19,8 @@ pub(super) async fn extract_visitor_and_body(
     caller: &ApiCaller,
     request: Request,
 ) -> Result<(Visitor, RawBody), ApiError> {
-    let source = client_ip(&request, &app.settings);
-    let visitor = Visitor::for_program(&app.ports, &caller.actor, source)?;
+    let (source, is_behind_proxy) = trace_source(&request, &app.settings);
+    let visitor = Visitor::for_program(&app.ports, &caller.actor, source)?.behind_proxy(is_behind_proxy);
     Ok((visitor, RawBody::from_request(request, &()).await?))
 }
 

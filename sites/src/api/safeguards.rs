@@ -17,7 +17,7 @@ use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
 use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
-    CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
+    CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator, protections,
 };
 use passquorum_sites_engine::profiles::user_methods;
 use serde::Deserialize;
@@ -35,8 +35,10 @@ struct SafeguardsRequest {
 }
 
 impl SafeguardsRequest {
-    fn check_names(&self) -> Result<(), ApiError> {
-        let names = Safeguard::ALL.map(|safeguard| safeguard.name);
+    fn check_names(&self, config: &RealmConfig) -> Result<(), ApiError> {
+        let protections = protections::list(config);
+        let names = Safeguard::ALL.iter().map(|safeguard| safeguard.name);
+        let names: Vec<_> = names.chain(protections.iter().map(|status| status.name.as_str())).collect();
         if self.only.iter().flatten().all(|name| names.contains(&name.as_str())) {
             return Ok(());
         }
@@ -51,8 +53,15 @@ impl SafeguardsRequest {
 }
 
 impl SafeguardsResponse {
-    fn new(revision: Revision, safeguards: Vec<SafeguardStatus>) -> Self {
-        Self { revision, safeguards, warnings: Vec::new(), lost_resets: None, passcode: None }
+    fn new(config: &RealmConfig, mut safeguards: Vec<SafeguardStatus>) -> Self {
+        safeguards.extend(protections::list(config));
+        Self {
+            revision: config.revision,
+            safeguards,
+            warnings: Vec::new(),
+            lost_resets: None,
+            passcode: None,
+        }
     }
 }
 
@@ -62,7 +71,7 @@ pub(super) async fn list_safeguards(State(ports): State<ApiState>) -> Result<Res
     let config = state.config().ok_or_else(no_realm)?;
     let context = PlanContext { now: ports.now(), keeps_administrator: false };
     let plan = SafeguardPlan::new(config, context, Safeguard::is_default);
-    Ok(with_etag(config.revision, Json(SafeguardsResponse::new(config.revision, plan.safeguards))))
+    Ok(with_etag(config.revision, Json(SafeguardsResponse::new(config, plan.safeguards))))
 }
 
 /// `POST /api/v1/safeguards`.
@@ -72,11 +81,11 @@ pub(super) async fn turn_on(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let request: SafeguardsRequest = body.json()?;
-    request.check_names()?;
     let name = request.administrator.as_deref().map(LoginName::parse).transpose();
     let name = name.map_err(|_| ApiError::bad_input("administrator", "use a name such as DOMAIN\\name"))?;
     let state = ports.current_state().await?;
     let config = state.config().ok_or_else(no_realm)?;
+    request.check_names(config)?;
     if config.revision != request.base {
         return Err(Rejection::StaleRevision { current: config.revision }.into());
     }
@@ -88,7 +97,7 @@ pub(super) async fn turn_on(
     let plan = SafeguardPlan::new(config, context, |safeguard| request.is_chosen(safeguard));
     let edit = ConfigEdit::new(request.base, plan.to_change(), PasswordOrigin::SealedHere);
     let validated = DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
-    let mut response = SafeguardsResponse::new(request.base, plan.safeguards.clone());
+    let mut response = SafeguardsResponse::new(config, plan.safeguards.clone());
     if request.dry_run {
         response.warnings = validated.plan(&ports).await.warnings;
         response.lost_resets = Some(LostResets::find(&ports, config, &plan.next).await);

@@ -9,6 +9,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use passquorum_domain::config::written::write_change;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, MissingQuestionsError, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{BundleError, CaFingerprint, Consistency};
@@ -73,7 +74,7 @@ pub(super) async fn plan_import(
         base,
         differences: plan.differences,
         warnings: plan.warnings,
-        change: validated.change,
+        change: write_change(&validated.change),
     }))
 }
 

@@ -7,6 +7,8 @@ use passquorum_sites_engine::visitor::origin::UNKNOWN_ADDRESS;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Once;
 
+/// The headers by which a request shows that a proxy has forwarded it.
+pub(crate) const PROXY_HEADERS: [&str; 4] = ["forwarded", "via", "x-forwarded-for", "x-real-ip"];
 /// The maximum size of a form, in bytes.
 const MAX_FORM_BYTES: usize = 64 * 1024;
 /// The limit for administrators' forms. They carry agreements in several languages, whole workflows, and a field for
@@ -34,20 +36,34 @@ pub struct LocalOperator;
 /// from the right, so that entries which a client prepends do not count. An unreadable entry gives [`UNKNOWN_ADDRESS`],
 /// since the proxy's own address is usually inside.
 pub fn client_ip<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
+    trace_source(request, settings).0
+}
+
+/// The same, and whether that address is a proxy which the node does not trust.
+pub(crate) fn trace_source<B>(request: &Request<B>, settings: &SiteSettings) -> (IpAddr, bool) {
     let peer =
         request.extensions().get::<PeerAddress>().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.0);
+    let is_trusted = |address| settings.trusted_proxies.iter().any(|proxies| proxies.contains(address));
     let mut source = peer.to_canonical();
-    for hop in forwarded_hops(request.headers()) {
-        if !settings.trusted_proxies.iter().any(|proxies| proxies.contains(source)) {
-            break;
-        }
-        let Some(address) = parse_hop(hop) else {
-            warn_once(source, hop);
-            return UNKNOWN_ADDRESS;
-        };
-        source = address;
+    let mut hops = forwarded_hops(request.headers()).peekable();
+    if hops.peek().is_none() {
+        let has_proxy_header = PROXY_HEADERS.into_iter().any(|name| request.headers().contains_key(name));
+        return (source, has_proxy_header && !is_trusted(source));
     }
-    source
+    for hop in hops {
+        let address = parse_hop(hop);
+        match address {
+            // A balancer that speaks the PROXY protocol may name the peer once more.
+            Some(address) if address == source => {}
+            _ if !is_trusted(source) => return (source, true),
+            Some(address) => source = address,
+            None => {
+                warn_once(source, hop);
+                return (UNKNOWN_ADDRESS, false);
+            }
+        }
+    }
+    (source, false)
 }
 
 /// The entries of `X-Forwarded-For`, nearest hop first. They are split as bytes, since a client's part of a line may be no text.

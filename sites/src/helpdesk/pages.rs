@@ -108,7 +108,7 @@ impl HelpdeskUserPage {
         let (allows_methods, has_questions) = match user.caller {
             CallerStatus::VerificationNotRequired | CallerStatus::Verified(_) => return Vec::new(),
             CallerStatus::NoQuestions => (!user.is_blocked_by_lock(), false),
-            CallerStatus::Unverified(_) => (true, user.locked.is_none()),
+            CallerStatus::Unverified(_) => (true, user.caller_locked_until.is_none()),
             CallerStatus::AnswersRevealed(_) => (false, true),
         };
         [

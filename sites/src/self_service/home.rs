@@ -74,8 +74,10 @@ pub(super) async fn show_home(
     };
     let is_open = |task: RequestedTask| {
         config.as_ref().is_none_or(|config| {
-            let location = dmz_location
-                .map_or_else(|| request.visitor().location(config), |Extension(location)| location);
+            let location = dmz_location.map_or_else(
+                || request.visitor().location(&context.app.ports, config),
+                |Extension(location)| location,
+            );
             !task.is_closed_to_all(config, location)
         })
     };

@@ -8,6 +8,7 @@ use crate::view::{PageLayout, flash, form_status, render_with_status};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
+use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Site;
@@ -70,7 +71,7 @@ impl SignInPage {
             is_single_sign_on_only: settings.staff.single_sign_on_only,
             accepts_passcode: config
                 .as_ref()
-                .is_some_and(|config| config.general.attempts.staff_max_failures.is_some()),
+                .is_some_and(|config| config.guess_rules(AttemptOrigin::SignIn, None).max_failures.is_some()),
             is_reauthentication: page.signed_in.is_some() && return_path(request, site).is_some(),
             needs_setup: site == Site::Admin && config.as_deref().is_some_and(setup::is_open),
             page,

@@ -35,6 +35,11 @@ impl Page {
     }
 
     /// The text of the first heading.
+    /// Whether it says that the method has had too many wrong attempts.
+    pub(crate) fn is_locked(&self) -> bool {
+        self.html.contains("This method is locked here") || self.html.contains("The password is blocked here")
+    }
+
     pub(crate) fn heading(&self) -> &str {
         let rest = self.html.split_once("<h1>").map_or("", |(_, rest)| rest);
         rest.split_once("</h1>").map_or("", |(heading, _)| heading)

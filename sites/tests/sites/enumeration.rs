@@ -168,8 +168,7 @@ async fn all_spellings_of_a_name_share_one_lock_and_one_set_of_questions() {
         browser.post(STEP, &WRONG).await;
     }
     for name in ["ZELDA", "EXAMPLE\\zelda", "zelda@example.com"] {
-        let page = start(&mut Browser::new(world.node("n1")), "forgot-password", name).await;
-        assert!(page.html.contains("PQ-LOCKED"), "{name}");
+        assert!(is_locked(&world, name).await, "{name}");
     }
     world.clock.forward(passquorum_domain::types::time::Span::minutes(15));
     let again = start(&mut browser, "forgot-password", "zelda").await;
@@ -197,8 +196,7 @@ async fn no_spelling_reveals_whether_a_user_exists() {
             (format!("{name}@x.invalid"), false),
             (format!("{name}@a@example.com"), false),
         ] {
-            let page = start(&mut Browser::new(world.node("n1")), "forgot-password", &spelling).await;
-            assert_eq!(page.html.contains("PQ-LOCKED"), locked, "{spelling}");
+            assert_eq!(is_locked(&world, &spelling).await, locked, "{spelling}");
         }
     }
 }
@@ -245,4 +243,10 @@ async fn a_user_without_a_profile_never_passes_with_any_answer() {
     assert!(page.html.contains("could not verify you"));
     let page = browser.post(STEP, &[]).await;
     assert!(page.html.contains("Fill in this field."));
+}
+
+async fn is_locked(world: &World, name: &str) -> bool {
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "forgot-password", name).await;
+    browser.post(STEP, &WRONG).await.is_locked()
 }

@@ -94,7 +94,7 @@ async fn radius_servers_are_added_and_removed_and_a_secret_stays_with_its_addres
     saved(&mut browser, RADIUS, &[("server.0.address", "")]).await;
     assert_eq!(clear_secrets(&world), ["the second"]);
     saved(&mut browser, RADIUS, &[("server.0.address", "")]).await;
-    assert!(factors(&world).is_default());
+    assert_eq!(factors(&world).radius, None);
 }
 
 #[tokio::test]

@@ -45,8 +45,11 @@ use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
+use passquorum_domain::state::config_history::StoredRevision;
 use passquorum_domain::state::instance::KeyWrap;
+use passquorum_domain::state::{CellKey, StateCell};
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, PolicyId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
@@ -77,6 +80,8 @@ pub(crate) struct World {
     pub(crate) extensions: Arc<FakeExtensions>,
     pub(crate) services: Arc<FakeServices>,
     pub(crate) history: Arc<FakeHistory>,
+    /// The peer of all requests to the nodes that are made from now on.
+    pub(crate) peer: Mutex<Option<std::net::IpAddr>>,
 }
 
 /// Not in the consensus' own `drop`: a task may hold that last, and the runtime would swallow its panic.
@@ -151,9 +156,36 @@ impl World {
             breaches: Arc::default(),
             extensions: Arc::default(),
             services: Arc::default(),
+            peer: Mutex::default(),
         };
-        world.raise_to(level);
+        if world.consensus.state().config().unwrap().connections.is_empty() || !level.has_safe_defaults() {
+            world.raise_to(level);
+        } else {
+            world.raise_to(FeatureLevel::FLOOR);
+            world.keep_choices();
+        }
         world
+    }
+
+    /// Makes it a new realm at the current level whose first revision says "off" to each safeguard that the test has not chosen.
+    pub(crate) fn keep_choices(&self) {
+        let mut state = self.consensus.state();
+        let mut config = RealmConfig::clone(state.config().unwrap());
+        config.turn_protections_on();
+        if config.administrators.is_empty() {
+            config = config.with_safe_defaults();
+        }
+        let revision = config.revision;
+        let config = Arc::new(config);
+        if let Some(stored) = state.revision(revision).cloned() {
+            let stored = StoredRevision { config: Arc::clone(&config), ..stored };
+            state
+                .restore_cell(CellKey::Revision(revision), StateCell::RevisionDocument(JsonDocument(stored)))
+                .unwrap();
+        }
+        state.restore_cell(CellKey::Config, StateCell::ConfigDocument(JsonDocument(config))).unwrap();
+        state.restore_cell(CellKey::Level, StateCell::Level(FeatureLevel::CURRENT)).unwrap();
+        self.consensus.set_state(state);
     }
 
     /// A realm with these steps in *Forgot my password*.
@@ -211,7 +243,16 @@ impl World {
 
     /// The sites of one node, with this limit on concurrent requests from one source.
     pub(crate) fn node_for(&self, name: &str, requests_per_source: usize) -> axum::Router {
-        self.sites(name, requests_per_source).router()
+        let router = self.sites(name, requests_per_source).router();
+        match *lock(&self.peer) {
+            Some(peer) => router.layer(axum::Extension(passquorum_sites::PeerAddress(peer))),
+            None => router,
+        }
+    }
+
+    /// Later browsers come from this address.
+    pub(crate) fn visit_from(&self, address: &str) {
+        *lock(&self.peer) = Some(address.parse().unwrap());
     }
 
     pub(crate) fn sites(&self, name: &str, requests_per_source: usize) -> Sites {

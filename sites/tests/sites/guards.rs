@@ -5,6 +5,7 @@
 mod accounts;
 mod adoption;
 mod changes;
+mod defaults;
 mod grants;
 mod missing_groups;
 mod operators;
@@ -27,8 +28,12 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::*;
+use passquorum_domain::state::allowance::RealmAllowance;
+use passquorum_domain::state::{CellKey, StateCell};
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{CredentialId, WorkflowId};
 use passquorum_domain::types::time::Span;
+use passquorum_domain::types::time::Timestamp;
 use uuid::Uuid;
 
 const CONFIRM: &str = "Before you change anything, confirm that it is you";
@@ -115,4 +120,12 @@ async fn use_passcode(world: &World, account: &str, passcode: &str) -> (Browser,
 #[track_caller]
 fn assert_contains(page: &Page, words: &str) {
     assert!(page.html.contains(words), "{words} is not in {}", page.html);
+}
+
+/// Makes it an upgraded realm in which each user's number in the directory counts as before.
+pub(crate) fn keep_all_numbers(world: &World) {
+    let mut state = world.consensus.state();
+    let allowance = RealmAllowance { awaits_users: true, ..state.plan_allowance(Timestamp(0)).unwrap() };
+    state.restore_cell(CellKey::Allowance, StateCell::Allowance(JsonDocument(allowance.into()))).unwrap();
+    world.consensus.set_state(state);
 }

@@ -191,8 +191,9 @@ async fn guesses_lock_whatever_run_they_are_made_in() {
         let page = browser.post(STEP, &[("code", &wrong)]).await;
         assert!(page.html.contains(&format!("You have {left} left.")), "{}", page.html);
     }
-    assert!(one.post(STEP, &[("code", &wrong)]).await.html.contains("PQ-LOCKED"));
-    assert!(begin(&world, "alice").await.1.html.contains("PQ-LOCKED"));
+    for browser in [&mut one, &mut other] {
+        assert!(browser.post(STEP, &[("code", &wrong)]).await.is_locked());
+    }
 }
 
 #[tokio::test]

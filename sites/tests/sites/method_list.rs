@@ -395,5 +395,5 @@ async fn a_refused_passcode_names_the_protection_of_an_excluded_account() {
     let name = LoginName::parse("alice").unwrap();
     let result = assign_passcode(&world.ports(), &actor, &name, Span(3_600_000), None).await;
     let message = result.err().unwrap().to_string();
-    assert!(message.contains("exclude_protected"), "{message}");
+    assert!(message.contains("protected_groups"), "{message}");
 }

@@ -232,7 +232,7 @@ async fn the_identity_of_another_person_or_of_several_looks_the_same_for_every_n
         let page = come_back(&mut browser, &issuer.sign_in(&next, "bob", &Value::Null)).await;
         is_refused(
             &come_back(&mut browser, &issuer.sign_in(&link(&page), "bob", &Value::Null)).await,
-            "PQ-LOCKED",
+            "This method is locked here",
         );
     }
 }

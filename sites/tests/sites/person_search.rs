@@ -104,7 +104,8 @@ async fn search_hides_unmanaged_users_and_excess_matches() {
 #[tokio::test]
 async fn a_check_is_good_for_its_own_words_and_each_search_is_counted() {
     let world = world(5).await;
-    turn_on(&world, 5, |general| general.source_limit.threshold = 2);
+    turn_on(&world, 5, |general| general.source_limit.threshold = 1);
+    // The success of her registration adds one start.
     let node = world.node("n1");
     let mut browser = Browser::new(node.clone());
     browser.get(SEARCH).await;

@@ -72,7 +72,11 @@ impl Released {
         let profile =
             typed::<Option<_>>(&held["profile"]).map(|(sealed, digest)| ProfileValue { sealed, digest });
         world.directory.edit("alice", |alice| alice.profile = profile);
-        world.raise_to(level);
+        world.raise_to(FeatureLevel::FLOOR);
+        // The raise itself ends the sessions of staff without a second factor, which these visitors are.
+        if level == FeatureLevel::CURRENT {
+            world.keep_choices();
+        }
         Self { world, held }
     }
 
@@ -202,7 +206,7 @@ async fn known_browser_bypasses_an_attackers_lockout() {
     for released in Released::all_at("/known browser") {
         let code = released.held["code"].as_str().unwrap();
         let page = enter_app_code(&mut released.browser("stranger"), code).await;
-        assert!(page.html.contains("This method is locked here"), "{}", page.html);
+        assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{}", page.html);
         assert_eq!(
             enter_app_code(&mut released.browser("own"), code).await.heading(),
             "Choose a new password"

@@ -9,7 +9,7 @@ use http::StatusCode;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 
 const WRONG: [(&str, &str); 4] =
-    [("answer-0", "Stavoren"), ("answer-1", "Lindenhof"), ("answer-2", "Biscuit"), ("answer-3", "wrong")];
+    [("answer-0", "Stavoren"), ("answer-1", "Lindenhof"), ("answer-2", "Biscuit"), ("answer-3", "Elsewhere")];
 const OTHER: [(&str, &str); 4] = [("answer-0", "a"), ("answer-1", "b"), ("answer-2", "c"), ("answer-3", "d")];
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
@@ -25,7 +25,7 @@ fn attempts(world: &World) -> u32 {
     let state = world.consensus.state();
     let of = |record: &passquorum_domain::state::audit::AuditRecord| record.subject;
     let people: std::collections::BTreeSet<_> = state.audit().filter_map(of).collect();
-    let counters = people.into_iter().filter_map(|one| state.counter(AttemptTarget::User(one)));
+    let counters = people.into_iter().filter_map(|one| state.counter(AttemptTarget::UnknownBrowsers(one)));
     counters.map(|counter| counter.failures).sum()
 }
 
@@ -137,13 +137,9 @@ async fn lockout_page_can_be_reloaded() {
         for _ in 0..4 {
             browser.post(STEP, &WRONG).await;
         }
-        let sent = browser.submit(STEP, &WRONG).await;
-        assert_eq!(sent.status, StatusCode::SEE_OTHER, "{}", sent.html);
         for _ in 0..3 {
-            let page = browser.get(location(&sent)).await;
-            assert_eq!(page.status, StatusCode::TOO_MANY_REQUESTS);
-            assert!(page.html.contains("PQ-LOCKED") && page.html.contains("15 minutes"), "{}", page.html);
-            assert!(page.headers.contains_key("retry-after"));
+            let page = browser.clone().post(STEP, &WRONG).await;
+            assert!(page.is_locked() && page.html.contains("15 minutes"), "{}", page.html);
         }
         world.clock.forward(config().policies[0].lockout.duration);
     }

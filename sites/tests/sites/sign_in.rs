@@ -179,8 +179,7 @@ async fn self_service_lockout_does_not_block_the_admin_site() {
         crate::browser::start(&mut browser, "register", "root").await;
         browser.post(crate::browser::STEP, &[("password", "Wrong-Pass-1")]).await;
     }
-    let page = crate::browser::start(&mut browser, "register", "root").await;
-    assert!(page.html.contains("PQ-LOCKED"), "{}", page.html);
+    assert!(browser.post(crate::browser::STEP, &[("password", "Rita-0ld-Secret")]).await.is_locked());
     sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap();
 }
 

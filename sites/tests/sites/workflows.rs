@@ -282,7 +282,7 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     assert_eq!(page.heading(), "Choose your security questions", "{}", page.html);
     let mut thief = Browser::new(world.node("n1"));
     start(&mut thief, "use-passcode", "alice").await;
-    for left in ["3 attempts", "2 attempts"] {
+    for left in ["4 attempts", "3 attempts"] {
         let page = thief.post(STEP, &[("passcode", &typed)]).await;
         assert!(page.has_message("wrong-name-or-code"), "in another run: {}", page.html);
         assert!(page.html.contains(left), "a wrong one counts each time: {}", page.html);
@@ -408,7 +408,7 @@ async fn error_after_a_change_never_claims_no_changes() {
 }
 
 #[tokio::test]
-async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
+async fn a_passcode_ends_with_its_time_and_guesses_lock_their_run() {
     let world = World::new();
     with_passcodes(&world);
     let mut helpdesk = helpdesk_browser(&world).await;
@@ -425,9 +425,7 @@ async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
     for _ in 0..4 {
         browser.post(STEP, &[("passcode", "00000-00000")]).await;
     }
-    let mut browser = Browser::new(world.node("n1"));
-    let page = start(&mut browser, "use-passcode", "alice").await;
-    assert!(page.html.contains("PQ-LOCKED"), "{}", page.html);
+    assert!(browser.post(STEP, &[("passcode", "00000-00001")]).await.is_locked());
 }
 
 #[tokio::test]

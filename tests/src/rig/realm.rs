@@ -395,7 +395,8 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     Ok(())
 }
 
-/// Gives an exported configuration one policy, for everyone in `OU=People` below `base`.
+/// Gives an exported configuration one policy, for everyone in `OU=People` below `base`. Its users have security questions, its staff
+/// only passwords, and each test turns on the safeguards that it needs.
 ///
 /// # Errors
 /// [`RigError::Contract`] when it has no connection.
@@ -421,6 +422,14 @@ pub fn with_policy(mut config: Value, base: &str) -> Result<Value, RigError> {
             "denied_groups": [],
             "denied_ous": [],
         }],
+        "methods": null,
+        "helpdesk": { "verification": null },
+        "safeguards": {
+            "registration_inside_only": false,
+            "outside_change_needs_method": false,
+            "outside_private_address": false,
+            "passcode_delay": 0,
+        },
         "qa": {
             "questions": questions,
             "optional_to_register": 0,
@@ -443,6 +452,8 @@ pub fn with_policy(mut config: Value, base: &str) -> Result<Value, RigError> {
             workflow("manage-profile", "Manage My Profile", json!([by_password, { "EditProfile": {} }])),
         ],
     }]);
+    let staff = &mut config["general"]["factors"]["staff"];
+    (staff["second_factor_roles"], staff["second_factors"]) = (json!([]), json!([]));
     Ok(config)
 }
 

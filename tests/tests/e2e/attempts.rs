@@ -8,7 +8,7 @@ const RIGHT: [&str; 2] = ["Sycamore Street", "Bartholomew"];
 const WRONG: [&str; 2] = ["Nowhere Lane", "Nobody at all"];
 
 /// What the page says once a user is locked.
-const LOCKED: &str = "PQ-LOCKED";
+const LOCKED: &str = "This method is locked here";
 
 async fn registered(world: &World, name: &str) {
     Visitor::new().register(&world.base(1), name, &seeded_password(name), RIGHT).await;
@@ -19,9 +19,6 @@ async fn guess(world: &World, node: u64, name: &str, answers: [&str; 2]) -> bool
     let mut visitor = Visitor::new();
     let base = world.base(node);
     visitor.identify(&base, "forgot-password", name).await;
-    if visitor.page().contains(LOCKED) {
-        return true;
-    }
     visitor.answer(&base, answers).await;
     visitor.page().contains(LOCKED)
 }

@@ -25,8 +25,7 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
     world.domain.modify(&account).await.unwrap();
     world.reconfigure(1, |config| config["general"]["factors"] = json!({ "sites": [site] })).await;
     let people = format!("OU=People,{BASE}");
-    let add =
-        ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people, "--preset", "standard"];
+    let add = ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people];
     world.realm.passquorum(1, &add).await.unwrap();
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -37,10 +36,9 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
                 "sender": "realm@corp.example.test",
                 "sender_name": "Realm",
             });
-            config["general"]["attempts"] =
-                json!({ "one_password_counter": true, "staff_max_failures": 100 });
             config["policies"].as_array_mut().unwrap().retain(|policy| policy["name"] == "Standard");
             let policy = &mut config["policies"][0];
+            policy["safeguards"]["approvers"] = json!([]);
             policy["first_password"] = json!({ "enabled": true, "address": site });
             policy["helpdesk"]["tasks"].as_array_mut().unwrap().push(json!("send-first-password-link"));
         })

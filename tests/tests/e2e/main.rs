@@ -54,6 +54,7 @@ mod proxies;
 mod recovery;
 mod registration;
 mod reload;
+mod replaced_passwords;
 mod selftest;
 mod services;
 mod setup;
@@ -64,6 +65,7 @@ mod webhooks;
 
 use passquorum_tests::rig::pool::PoolHandle;
 use passquorum_tests::rig::realm::Realm;
+use passquorum_tests::rig::samba::Options;
 use passquorum_tests::rig::samba::Samba;
 use passquorum_tests::rig::visitor;
 use serde_json::Value;
@@ -93,15 +95,15 @@ struct World {
 impl World {
     /// The domain may have served earlier tests. Its users and groups are new, and no other test uses it meanwhile.
     async fn start() -> Self {
-        Self::start_from(Some(IDLE_DOMAINS.open())).await
+        Self::start_from(Some(IDLE_DOMAINS.open()), &Options::default()).await
     }
 
     /// For a test that stops the controller, or changes what [`Samba::reseed`] keeps.
     async fn start_with_own_domain() -> Self {
-        Self::start_from(None).await
+        Self::start_from(None, &Options::default()).await
     }
 
-    async fn start_from(pool: Option<PoolHandle<IdleDomain>>) -> Self {
+    async fn start_from(pool: Option<PoolHandle<IdleDomain>>, options: &Options) -> Self {
         let dir = TempDir::with_prefix("passquorum-e2e-").unwrap();
         let mut domain_dir = TempDir::with_prefix("passquorum-domain-").unwrap();
         let domain = async {
@@ -110,7 +112,7 @@ impl World {
                     domain_dir = idle.dir;
                     idle.samba.reseed().await.map(|()| idle.samba)
                 }
-                None => Samba::start(domain_dir.path(), own_address()).await,
+                None => Samba::start_with(domain_dir.path(), own_address(), options).await,
             }
         };
         let (realm, domain) = Realm::start(&dir.path().join("realm"), domain).await.unwrap();
@@ -138,8 +140,17 @@ impl World {
         let file = self.dir.path().join("mirror.json");
         let path = file.display().to_string();
         self.realm.passquorum(via, &["config", "export", &path]).await.unwrap();
-        let mut config = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+        let mut config: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+        let before = config.clone();
         change(&mut config);
+        // A test that replaces a whole table means no safeguard by what it leaves out.
+        for (table, key) in [("/general/factors", "staff"), ("/policies/0/helpdesk", "verification")] {
+            if let (Some(Value::Object(table)), Some(old)) =
+                (config.pointer_mut(table), before.pointer(table))
+            {
+                table.entry(key).or_insert_with(|| old[key].clone());
+            }
+        }
         std::fs::write(&file, config.to_string()).unwrap();
         self.realm.passquorum(via, &["config", "import", &path]).await.unwrap();
         config["revision"].as_u64().unwrap() + 1

@@ -14,8 +14,7 @@ use std::time::Duration;
 async fn configure(world: &World, server: &SmtpServer, site: &str) {
     world.reconfigure(1, |config| config["general"]["factors"] = json!({ "sites": [site] })).await;
     let people = format!("OU=People,{BASE}");
-    let add =
-        ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people, "--preset", "standard"];
+    let add = ["policy", "add", "--name", "Standard", "--domain", "CORP", "--ou", &people];
     world.realm.passquorum(1, &add).await.unwrap();
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -26,12 +25,8 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
                 "sender": "realm@corp.example.test",
                 "sender_name": "Realm",
             });
-            config["general"]["inside_networks"] = json!(["127.0.0.0/8", "::1/128"]);
             config["policies"].as_array_mut().unwrap().retain(|policy| policy["name"] == "Standard");
-            let policy = &mut config["policies"][0];
-            policy["safeguards"]["outside_methods"] = json!(2);
-            policy["safeguards"]["registration_inside_only"] = json!(true);
-            policy["enforcement"] = json!({ "registration": { "days": [7] } });
+            config["policies"][0]["enforcement"] = json!({ "registration": { "days": [7] } });
         })
         .await;
 }
@@ -102,7 +97,7 @@ async fn register(browser: &Browser, link: &str) -> (String, String) {
     check_page(browser, "Each works once", "registration-second").await;
     let codes = browser.texts("#codes").await.unwrap().remove(0);
     browser.submit().await.unwrap();
-    browser.wait_for_text("You have enough methods").await.unwrap();
+    browser.wait_for_text("Private email address").await.unwrap();
     browser.click("details:has([name=add-recovery-codes]) summary").await.unwrap();
     check_page(browser, "Replace your recovery codes?", "registration-complete").await;
     browser.press("Done").await.unwrap();

@@ -114,7 +114,6 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
         audit.contains("Outside the company network, the password alone opens no way into an account."),
         "{audit}"
     );
-    assert!(audit.contains("in your DMZ count as external"), "{audit}");
 
     realm.cluster.restart(leader).await.unwrap();
     let (named, _) = realm.setup_link.split_once("/admin/").unwrap();

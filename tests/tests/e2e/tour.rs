@@ -38,6 +38,13 @@ impl Visitor {
         wait::until(css, TIMEOUT, shown).await.unwrap()
     }
 
+    async fn sign_in(&self, path: &str, name: &str, password: &str, then: &str) {
+        let code = self.guide_shows(".app-code").await;
+        self.open(path).await;
+        self.send(&[("User name", name), ("Password", password)], "Enter the code from your app").await;
+        self.send(&[("code", &code)], then).await;
+    }
+
     async fn object_to_a_notice(&self) {
         self.open("/").await;
         let script = "document.querySelectorAll('.email').forEach(email => email.open = true)";
@@ -121,10 +128,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     assert_ne!(visitor.guide_shows(".nodes li:has(.good) strong").await, leader);
     look(browser, "tour-guide").await;
 
-    visitor.open("/helpdesk/").await;
-    visitor
-        .send(&[("User name", "hugo"), ("Password", &password("hugo"))], "Name, email, phone or department")
-        .await;
+    visitor.sign_in("/helpdesk/", "hugo", &password("hugo"), "Name, email, phone or department").await;
     for (user, verdict) in
         [("alice", "Can reset with an authenticator app"), ("dave", "the account is disabled")]
     {
@@ -136,8 +140,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
         look(browser, &format!("tour-helpdesk-{user}")).await;
     }
 
-    visitor.open("/admin/").await;
-    visitor.send(&[("User name", "ada"), ("Password", &password("ada"))], "users have registered").await;
+    visitor.sign_in("/admin/", "ada", &password("ada"), "users have registered").await;
     visitor.open("/admin/nodes").await;
     look(browser, "tour-cluster").await;
     visitor.open("/").await;

@@ -65,7 +65,10 @@ async fn upgrade(world: &World) {
         )
         .await;
     enter(world, 1, "passquorum upgrade status").await;
+    enter(world, 1, "passquorum upgrade finalise --dry-run").await;
     enter(world, 1, "passquorum upgrade finalise").await;
+    enter(world, 1, "passquorum config safeguards --apply --dry-run").await;
+    world.run(1, &fill("passquorum user passcode USER", &[("USER", "ada")]), "").await;
 }
 
 async fn rotate_ca(world: &World) {

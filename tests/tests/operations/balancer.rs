@@ -61,8 +61,9 @@ async fn draining_behind_a_trusted_proxy_is_transparent() {
     let base = |id: u64| realm.node(id).unwrap().health.clone();
 
     // Node 1 trusts 127.0.0.1 as a proxy; node 2 does not.
-    assert_eq!(claiming(&direct, &base(1), "/metrics").await, StatusCode::UNAUTHORIZED);
-    assert_eq!(claiming(&direct, &base(2), "/metrics").await, StatusCode::OK);
+    for node in [1, 2] {
+        assert_eq!(claiming(&direct, &base(node), "/metrics").await, StatusCode::UNAUTHORIZED);
+    }
     for _ in 0..6 {
         let status = claiming(&client, &balancer.url(), "/metrics").await;
         assert_eq!(status, StatusCode::OK, "HAProxy passed on what a client claims of itself");

@@ -7,6 +7,7 @@ mod browser_runs;
 mod commands;
 mod directories;
 mod epoch_marks;
+mod safe_defaults;
 mod settings;
 
 use crate::{LIMIT, TURN, ca_file};
@@ -323,11 +324,18 @@ async fn a_realm_is_upgraded_under_load_and_can_go_back_until_the_level_rises() 
 
     assert_eq!(site.json(via, &["upgrade", "status", "--json"]).await["level"], PREVIOUS_LEVEL);
     let finished = site.json(via, &["upgrade", "finalise", "--json"]).await;
-    assert_eq!(finished, json!({ "level": NEW_LEVEL }));
+    assert_eq!(finished["level"], NEW_LEVEL);
+    assert_ne!(finished["differences"], json!([]), "it turns safeguards on");
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
-    assert_eq!(again, json!({ "level": NEW_LEVEL }), "what is done already is not done again");
-    for held in [&of_old, &of_new] {
-        site.continues(&direct, held).await;
+    assert_eq!(
+        (&again["revision"], &again["differences"]),
+        (&finished["revision"], &json!([])),
+        "it is done once"
+    );
+    // Hugo's sessions had no second factor, but the token through which he signs in is an existing one.
+    let [_, session] = site.sign_in(&direct, via).await;
+    for [run, _] in [of_old, of_new] {
+        site.continues(&direct, &[run, session.clone()]).await;
     }
     load.more(50).await;
 
@@ -352,6 +360,7 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     let mut site = Site::of_the_release_before().await;
     site.change(2, &site.new.clone()).await;
     commands::check_results(&site, 2, 3).await;
+    safe_defaults::check_that_none_applies_yet(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
     // Last, because it leaves node 3 as the only voter.
     commands::check_standby(&site).await;

@@ -34,7 +34,7 @@ pub(super) async fn read_for_user(
     // To an account without the right to read the object it does not exist; without the right to read its attributes
     // they are empty.
     let entry = connection.read(pso.as_str(), filter::ANY_OBJECT, &attributes).await?;
-    match entry.as_ref().and_then(|entry| parse_pso(entry, &pso)) {
+    match entry.as_ref().and_then(|entry| parse_pso(connection, entry, &pso)) {
         Some(rules) => Ok(rules),
         None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..domain_rules.await? }),
     }
@@ -130,12 +130,17 @@ async fn read_number(
     Ok(entry.and_then(|entry| entry.number(attribute)))
 }
 
-fn parse_pso(entry: &LdapEntry, pso: &DistinguishedName) -> Option<DomainPasswordRules> {
+fn parse_pso(
+    connection: &LdapConnection,
+    entry: &LdapEntry,
+    pso: &DistinguishedName,
+) -> Option<DomainPasswordRules> {
     Some(DomainPasswordRules {
         source: RulesSource::Pso(pso.clone()),
         min_length: u32_attribute(entry, "msDS-MinimumPasswordLength")?,
         complexity: entry.text("msDS-PasswordComplexityEnabled")?.eq_ignore_ascii_case("TRUE"),
         history: u32_attribute(entry, "msDS-PasswordHistoryLength")?,
+        resets_skip_history: !connection.offers_policy_hints(),
         further: Vec::new(),
     })
 }
@@ -151,6 +156,7 @@ pub(super) async fn read_for_domain(
         min_length: u32_attribute(&head, "minPwdLength").unwrap_or(0),
         complexity: head.number("pwdProperties").is_some_and(|bits| bits & DOMAIN_PASSWORD_COMPLEX != 0),
         history: u32_attribute(&head, "pwdHistoryLength").unwrap_or(0),
+        resets_skip_history: !connection.offers_policy_hints(),
         further: Vec::new(),
     })
 }

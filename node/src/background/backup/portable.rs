@@ -1,6 +1,7 @@
 //! A configuration for another realm: the form that the API accepts, with the passwords of the access accounts in
 //! clear.
 
+use passquorum_domain::config::written::write_config;
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::ports::{BackupError, Vault};
 use passquorum_domain::types::ids::ConnectionId;
@@ -11,7 +12,7 @@ use zeroize::Zeroizing;
 
 #[derive(Serialize)]
 struct PortableExport<'a> {
-    config: &'a RealmConfig,
+    config: serde_json::Value,
     passwords: BTreeMap<ConnectionId, &'a str>,
 }
 
@@ -40,7 +41,7 @@ pub(super) fn export_with_secrets(
         passwords.insert(*id, text);
     }
     let mut json = Zeroizing::new(Vec::with_capacity(64 << 10));
-    serde_json::to_writer(&mut *json, &PortableExport { config, passwords })
+    serde_json::to_writer(&mut *json, &PortableExport { config: write_config(config), passwords })
         .map_err(|error| BackupError::Interrupted(error.to_string()))?;
     Ok(json)
 }

@@ -79,6 +79,6 @@ pub struct PolicyArgs {
     #[arg(long = "helpdesk-group", value_name = "DN")]
     pub helpdesk_groups: Vec<String>,
     /// Start from a preset: standard (passkey, app or recovery code), strict (a passkey or two methods) or classic (questions).
-    #[arg(long, value_name = "NAME")]
-    pub preset: Option<PolicyPreset>,
+    #[arg(long, value_name = "NAME", default_value_t = PolicyPreset::Standard)]
+    pub preset: PolicyPreset,
 }

@@ -3,7 +3,7 @@
 
 mod history;
 mod legacy;
-mod plan;
+pub(super) mod plan;
 mod portable;
 mod tree;
 

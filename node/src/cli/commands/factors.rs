@@ -9,6 +9,7 @@ use crate::config_tree;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, MessageProvider, ProviderTemplate, RadiusSettings};
+use passquorum_domain::config::written::SafeDefaults;
 use passquorum_sites_engine::configuration::service_secrets::{
     SecretOwner, owners, placeholder, with_one_secret,
 };
@@ -103,11 +104,16 @@ fn copy_service(
     Ok(())
 }
 
-fn read_settings(file: &Path, config: &RealmConfig) -> Result<FactorSettings, CliError> {
+fn read_settings(
+    file: &Path,
+    config: &RealmConfig,
+    defaults: Option<SafeDefaults>,
+) -> Result<FactorSettings, CliError> {
     Ok(config_tree::factors_from_text(
         &file.display().to_string(),
         super::input_file::read_text(file)?,
         config,
+        defaults,
     )?)
 }
 
@@ -116,7 +122,8 @@ async fn set_secret(args: &SetSecretArgs) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let mut settings = config.general.factors.clone();
     if let Some(file) = &args.from {
-        copy_service(&mut settings, read_settings(file, &config)?, &args.service)?;
+        let defaults = super::safe_defaults::fetch(&client).await?;
+        copy_service(&mut settings, read_settings(file, &config, defaults)?, &args.service)?;
     }
     let (path, _) = find_service(&mut settings, &args.service, "the realm")?;
     let secret = secret_input::read_from(&args.secret_file, "The secret, then Enter (it is not shown):")?;
@@ -142,7 +149,7 @@ mod tests {
         for key in ProviderTemplate::ALL.map(ProviderTemplate::key) {
             let mut config = RealmConfig::empty();
             let from_file =
-                config_tree::factors_from_text("f", render_template(key).unwrap(), &config).unwrap();
+                config_tree::factors_from_text("f", render_template(key).unwrap(), &config, None).unwrap();
             for _ in 0..2 {
                 copy_service(&mut config.general.factors, from_file.clone(), &format!("provider:{key}"))
                     .unwrap();
@@ -156,7 +163,8 @@ mod tests {
     fn an_unknown_service_is_refused_with_the_known_ones() {
         let config = RealmConfig::empty();
         let from_file =
-            config_tree::factors_from_text("f", render_template("twilio_sms").unwrap(), &config).unwrap();
+            config_tree::factors_from_text("f", render_template("twilio_sms").unwrap(), &config, None)
+                .unwrap();
         let refused = copy_service(&mut FactorSettings::default(), from_file, "provider:sms").unwrap_err();
         assert!(refused.message.contains("it has provider:twilio_sms"), "{}", refused.message);
     }

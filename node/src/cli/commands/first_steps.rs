@@ -8,6 +8,8 @@ use crate::cli::client::LocalClient;
 use crate::config::{NodeConfig, SiteUrl, file};
 use crate::host::env::SystemEntropy;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::config::written::write_change;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::preset::PolicyPreset;
@@ -26,6 +28,8 @@ pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
 
 /// Only `policy add` adds this question. Files of answers to import name it by its text.
 const COUSIN_QUESTION: &str = "What is the middle name of your oldest cousin?";
+
+const FIRST_SIGN_IN_ADVICE: &str = "Members need a second factor. They register it at their first sign-in, with a temporary access code from:\n    passquorum user passcode USER";
 
 /// What a realm still lacks, and the command that adds it.
 pub(super) struct NextStep {
@@ -52,8 +56,7 @@ pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
     let alias = escape_controls(&connection.alias);
     let alias = if alias.contains(' ') { format!("'{alias}'") } else { alias };
     if config.policies.is_empty() {
-        let command =
-            format!("passquorum policy add --name Everyone --domain {alias} --ou DN --preset standard");
+        let command = format!("passquorum policy add --name Everyone --domain {alias} --ou DN");
         return Some(NextStep { description: "There is no policy yet, so no user can reset.", command });
     }
     config.administrators.is_empty().then(|| NextStep {
@@ -90,27 +93,15 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     policy.qa.questions.push(SecurityQuestion::new(question_id, QuestionKind::Optional, COUSIN_QUESTION));
     let helpdesk_dns = parse_dn_list("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
-    let mut factors = (*config.general.factors).clone();
-    if let Some(preset) = preset {
-        let site_url = match super::local_data_dir(&output.local.dir) {
-            Some(data) => Some(file::load(&data)?.site_url),
-            None => {
-                let status: ClusterStatus = client.get("/api/v1/status").await?;
-                let node = status.members.iter().find(|member| member.id == status.node);
-                node.and_then(|node| node.site_url.parse().ok())
-            }
-        };
-        factors = default_policy::factors_for_site(&config, site_url);
-        let has_passkeys = default_policy::has_passkeys(&factors);
-        preset.apply(&mut policy, has_passkeys);
-        if !has_passkeys && preset != PolicyPreset::Classic {
-            eprint_line(
-                "Passkeys are left out, because they need a host name for the sites. Enter their address on the Strong methods page, then offer passkeys in the policy.",
-            );
-        }
-    } else {
+    let status: ClusterStatus = client.get("/api/v1/status").await?;
+    let node = status.members.iter().find(|member| member.id == status.node);
+    let site_url = node.and_then(|node| node.site_url.parse().ok());
+    let factors = default_policy::factors_for_site(&config, site_url);
+    let has_passkeys = factors.has_passkeys();
+    preset.set_up(&mut policy, has_passkeys);
+    if !has_passkeys && preset != PolicyPreset::Classic {
         eprint_line(
-            "Without --preset the policy uses security questions. --preset standard offers passkeys and apps.",
+            "Passkeys are left out, because they need a host name for the sites. Enter their address on the Strong methods page, then offer passkeys in the policy.",
         );
     }
     submit_change(
@@ -166,16 +157,22 @@ async fn set_access(args: AccessArgs) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = find_connection(&config, &alias)?.id;
     let scopes = parse_dn_list("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
+    let mut staff_role = StaffRole::Helpdesk;
     let config_change = match site {
         SiteRole::Admin => {
             let role = admin_role(&config, role, &policies)?;
+            staff_role = StaffRole::from(&role);
             let others = config.administrators.iter().filter(|group| group.role != role).cloned();
             let role_groups = scopes.map(|scope| AdministratorGroup { role: role.clone(), ..scope.into() });
             ConfigChange::SetAdministrators(others.chain(role_groups).collect())
         }
         SiteRole::Helpdesk => ConfigChange::SetHelpdesk(scopes.collect()),
     };
-    submit_change(&client, &config, config_change, output.json).await
+    submit_change(&client, &config, config_change, output.json).await?;
+    if config.general.factors.staff.second_factor_roles.contains(&staff_role) {
+        eprint_line(FIRST_SIGN_IN_ADVICE);
+    }
+    Ok(())
 }
 
 fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, CliError> {
@@ -204,7 +201,7 @@ async fn submit_change(
     change: ConfigChange,
     as_json: bool,
 ) -> Result<(), CliError> {
-    let body = json!({ "base": config.revision, "change": change });
+    let body = json!({ "base": config.revision, "change": write_change(&change) });
     let response: Value = client.post("/api/v1/config/changes", &body).await?;
     super::print_warnings(&response);
     let revision = response.get("revision").unwrap_or(&Value::Null);

@@ -127,9 +127,10 @@ impl ObjectKind {
     }
 
     async fn fetch(self, output: &OutputArgs) -> Result<Vec<NamedObject>, CliError> {
-        let config: RealmConfig =
-            LocalClient::new(data_dir(&output.local.dir)?).get("/api/v1/config").await?;
-        self.read(&ConfigTree::from_config(&config.without_webhook_paths())?)
+        let client = LocalClient::new(data_dir(&output.local.dir)?);
+        let config: RealmConfig = client.get("/api/v1/config").await?;
+        let defaults = super::safe_defaults::fetch(&client).await?;
+        self.read(&ConfigTree::from_config(&config.without_webhook_paths(), defaults)?)
     }
 
     pub(super) async fn list(self, output: &OutputArgs) -> Result<(), CliError> {

@@ -58,7 +58,9 @@ async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), 
         DistinguishedName::parse(group).map_err(|error| CliError::usage(format!("--group: {error}")))?;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let current: RealmConfig = client.get("/api/v1/config").await?;
-    let config = super::input_file::read_tree(tree)?.parse(&current)?.config;
+    let config = super::input_file::read_tree(tree)?
+        .parse(&current, super::safe_defaults::fetch(&client).await?)?
+        .config;
     let response =
         client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
     print_response(output, response, |WhatIfResponse { effects }| {

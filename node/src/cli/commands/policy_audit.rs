@@ -12,7 +12,7 @@ use passquorum_sites_engine::configuration::attack_paths::{AttackPath, AttackPat
 use serde_json::json;
 
 const STAFF_ADVICE: &str = ". For administrators and operators without a strong method, other methods do not help, since the password alone registers one. Under [staff] in \
-    factors.toml, list all their roles in second_factor_roles, choose second_factors, and set first_factor_needs_passcode = true";
+    factors.toml, list all their roles in second_factor_roles";
 
 pub(super) async fn run(PolicyAuditArgs { output, check, steps }: &PolicyAuditArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
@@ -119,7 +119,7 @@ mod tests {
             };
             let failure = check_audits(&[audit]).unwrap_err();
             assert_eq!(failure.exit, CliExitCode::Warning);
-            for setting in ["first_factor_needs_passcode", "second_factor_roles", "second_factors"] {
+            for setting in ["factors.toml", "second_factor_roles"] {
                 assert_eq!(failure.message.contains(setting), is_named, "{}", failure.message);
             }
         }

@@ -1,16 +1,18 @@
 //! `upgrade`: shows which release each node runs, and finishes a rolling upgrade.
 
 use super::{CliError, data_dir, print_line};
+use crate::cli::args::FinaliseArgs;
 use crate::cli::args::{OutputArgs, UpgradeCommand};
 use crate::cli::client::LocalClient;
 use passquorum_domain::ports::{LevelSupport, NodeSupport, UpgradeStatus};
+use passquorum_sites_engine::configuration::finalise::{FinaliseRequest, FinaliseResponse};
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 
 pub(super) async fn run(command: UpgradeCommand) -> Result<(), CliError> {
     match command {
         UpgradeCommand::Status(output) => show_status(&output).await,
-        UpgradeCommand::Finalise(output) => finalise(&output).await,
+        UpgradeCommand::Finalise(args) => finalise(&args).await,
     }
 }
 
@@ -59,13 +61,29 @@ fn render(status: &UpgradeStatus) -> String {
     out
 }
 
-async fn finalise(output: &OutputArgs) -> Result<(), CliError> {
-    let response: Value = client(output)?.post("/api/v1/upgrade/finalise", &json!({})).await?;
-    if output.json {
-        return print_line(&response.to_string());
-    }
-    let level = response.get("level").unwrap_or(&Value::Null);
-    print_line(&format!("the upgrade is finished: the realm runs at feature level {level}"))
+async fn finalise(FinaliseArgs { output, dry_run, accept_outside }: &FinaliseArgs) -> Result<(), CliError> {
+    let request = json!(FinaliseRequest { dry_run: *dry_run, accept_outside: *accept_outside });
+    let response: Value = client(output)?.post("/api/v1/upgrade/finalise", &request).await?;
+    super::print_response(output, response, |response: FinaliseResponse| {
+        let FinaliseResponse { level, revision, differences, notes, protected_accounts, outside } = response;
+        let mut lines: Vec<_> =
+            super::config::plan::format_differences(&differences).lines().map(str::to_owned).collect();
+        lines.extend(notes.iter().map(|note| format!("note: {note}")));
+        lines.extend(
+            protected_accounts.iter().map(|name| format!("protected, and keeps self-service: {name}")),
+        );
+        lines.extend(
+            outside.iter().map(|visitors| format!("outside the company network from then on: {visitors}")),
+        );
+        lines.push(if *dry_run {
+            format!("nothing was changed: the realm runs at feature level {level}")
+        } else {
+            format!(
+                "the upgrade is finished: the realm runs at feature level {level}, with revision {revision}"
+            )
+        });
+        Ok(lines)
+    })
 }
 
 #[cfg(test)]

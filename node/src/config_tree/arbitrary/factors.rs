@@ -148,8 +148,8 @@ pub(super) fn with_factors(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
             passkeys,
             fresh_for: Span(fresh_for),
             bulk_approval: is_strict,
-            first_factor_needs_passcode: is_strict,
-            passcode_needs_password: is_strict,
+            first_factor_needs_passcode: true,
+            passcode_needs_password: true,
             max_token_days: is_strict.then_some(90),
         };
         let sites = vec!["https://reset.corp.example".parse().unwrap()];

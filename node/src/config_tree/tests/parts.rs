@@ -24,6 +24,7 @@ pub(super) fn realm(number: u128) -> RealmConfig {
         UserScope { allowed_ous, ..UserScope::empty(id) },
         &SystemEntropy,
     ));
+    config.turn_protections_on();
     config
 }
 
@@ -33,7 +34,7 @@ fn apply(
     part: &str,
     keep: &[String],
 ) -> Result<RealmConfig, ParseTreeError> {
-    apply_tree(&ConfigTree::from_config(from).unwrap(), to, &[part.to_owned()], keep)
+    apply_tree(&ConfigTree::from_config(from, defaults()).unwrap(), to, &[part.to_owned()], keep)
 }
 
 fn apply_tree(
@@ -42,7 +43,7 @@ fn apply_tree(
     parts: &[String],
     keep: &[String],
 ) -> Result<RealmConfig, ParseTreeError> {
-    Ok(source.parse_parts(to, parts, keep)?.config)
+    Ok(source.parse_parts(to, parts, keep, defaults())?.config)
 }
 
 /// Renames some objects, and lets some take each other's names.
@@ -86,8 +87,8 @@ proptest! {
     #[test]
     fn a_tree_applied_in_parts_equals_the_tree_applied_whole(config in arbitrary::config(), seed: u64) {
         let mut random = StdRng::seed_from_u64(seed);
-        let tree = ConfigTree::from_config(&draw_edits(&config, &mut random)).unwrap();
-        let mut whole = tree.parse(&config).unwrap().config;
+        let tree = ConfigTree::from_config(&draw_edits(&config, &mut random), defaults()).unwrap();
+        let mut whole = tree.parse(&config, defaults()).unwrap().config;
         let part_of = |path: &String| path.split('/').take(2).collect::<Vec<_>>().join("/");
         let mut parts: Vec<_> = tree.0.keys().filter(|path| *path != TREE_FILE).map(part_of).collect();
         parts.dedup();
@@ -182,7 +183,7 @@ fn the_recipe_works_whether_or_not_the_target_has_operators_and_a_url() {
 fn a_problem_has_the_file_and_line_of_the_source_also_with_a_kept_key() {
     const FILE: &str = "policies/everyone/policy.toml";
     let mut production = realm(1);
-    let source = ConfigTree::from_config(&production).unwrap();
+    let source = ConfigTree::from_config(&production, defaults()).unwrap();
     production.policies[0].name = "Former name".to_owned();
     for wrong in ["threshold = 0 #", "threshold = true #"] {
         let mut source = source.clone();
@@ -217,10 +218,10 @@ fn a_policy_moves_by_name_and_nothing_else_changes() {
 fn a_date_needs_no_quotation_marks() {
     let mut config = realm(1);
     config.policies[0].safeguards.registration_until = Some("2027-03-31".to_owned().try_into().unwrap());
-    let mut tree = ConfigTree::from_config(&config).unwrap();
-    let quoted = tree.parse(&config);
+    let mut tree = ConfigTree::from_config(&config, defaults()).unwrap();
+    let quoted = tree.parse(&config, defaults());
     let text = tree.0.get_mut("policies/everyone/policy.toml").unwrap();
     assert!(text.contains("\"2027-03-31\""));
     *text = text.replace("\"2027-03-31\"", "2027-03-31");
-    assert_eq!(tree.parse(&config), quoted);
+    assert_eq!(tree.parse(&config, defaults()), quoted);
 }

@@ -71,9 +71,9 @@ proptest! {
             }
             let (path, items) = lists.choose(&mut random).unwrap();
             let patch = path.iter().rfold(draw_changes(items, &mut random), |inner, key| json!({ key: inner }));
-            let Ok(once) = config.with_patch(&patch) else { continue };
+            let Ok(once) = config.with_patch(&patch, defaults()) else { continue };
             changed += usize::from(once != config);
-            if once.with_patch(&patch).is_ok_and(|twice| twice != once) {
+            if once.with_patch(&patch, defaults()).is_ok_and(|twice| twice != once) {
                 repeated.push(format!("{:.200}", patch.to_string()));
             }
         }
@@ -83,7 +83,9 @@ proptest! {
 }
 
 fn patch_policy(config: &RealmConfig, patch: Value) -> Result<RealmConfig, String> {
-    config.with_patch(&json!({ "policies": { "Everyone": patch } })).map_err(|problem| problem.message)
+    config
+        .with_patch(&json!({ "policies": { "Everyone": patch } }), defaults())
+        .map_err(|problem| problem.message)
 }
 
 fn rules(config: &RealmConfig) -> Value {
@@ -132,7 +134,9 @@ fn a_patch_takes_the_names_that_trees_and_warnings_show() {
     let patched = |connection: &str, workflow: &str| {
         let helpdesk = json!({ "-": { "connection": connection, "group": "CN=Desk,DC=corp" } });
         let policy = json!({ "workflows": { workflow: { "hidden": true } }, "scope": { connection: null } });
-        config.with_patch(&json!({ "helpdesk": helpdesk, "policies": { "Everyone": policy } })).unwrap()
+        config
+            .with_patch(&json!({ "helpdesk": helpdesk, "policies": { "Everyone": policy } }), defaults())
+            .unwrap()
     };
     assert_eq!(patched(alias, "Set up password recovery"), patched(&id, "Register"));
 }
@@ -142,14 +146,14 @@ fn a_group_that_is_listed_twice_can_be_removed() {
     let mut config = config();
     config.helpdesk = vec![config.administrators[0].members(); 2];
     let patch = json!({ "helpdesk": { config.helpdesk[0].group.as_str(): null } });
-    assert_eq!(config.with_patch(&patch).unwrap().helpdesk, []);
+    assert_eq!(config.with_patch(&patch, defaults()).unwrap().helpdesk, []);
 }
 
 #[test]
 fn an_equal_item_in_another_notation_is_not_added_again() {
     let patch = json!({ "general": { "monitors": { "-": "10.1.0.0/16, 10.2.0.0/16" } } });
-    let once = config().with_patch(&patch).unwrap();
-    assert_eq!(once.with_patch(&patch).unwrap(), once);
+    let once = config().with_patch(&patch, defaults()).unwrap();
+    assert_eq!(once.with_patch(&patch, defaults()).unwrap(), once);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use crate::golden::{golden, parts, read_json};
 use crate::program::{Ran, command, free_address, run_with_input};
 use crate::realm::until;
 use http::Method;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_node::cli::client::LocalClient;
 use passquorum_node::host::data_dir::DataDir;
@@ -121,7 +122,7 @@ impl Node {
     }
 
     /// Without a quorum nothing was done, so the request is repeated.
-    async fn send(&self, method: Method, path: &str, body: &str) -> String {
+    pub(super) async fn send(&self, method: Method, path: &str, body: &str) -> String {
         let client = LocalClient::new(DataDir::new(&self.dir));
         let path = format!("/api/v1/{path}");
         until(&format!("{path} finds a quorum"), || async {
@@ -169,13 +170,18 @@ impl Node {
         assert_stored_at_floor(&self.dir);
     }
 
-    fn finalise(&self) {
+    pub(super) fn finalise(&self) {
         assert_eq!(self.run("upgrade finalise --json")["level"], json!(FeatureLevel::CURRENT));
     }
 
     /// The history must also have the audit's records, in an unbroken hash chain.
     pub(super) async fn assert_config_and_audit(&self, held: &Value) {
-        assert_eq!(self.run("config show"), held["config"]);
+        let [shown, mut expected]: [RealmConfig; 2] = [self.run("config show"), held["config"].clone()]
+            .map(|config| serde_json::from_value(config).unwrap());
+        if self.get_json("status").await["level"] == json!(FeatureLevel::CURRENT) {
+            expected = RealmConfig { revision: shown.revision, ..expected.with_safe_defaults() };
+        }
+        assert_eq!(shown, expected);
         let audit = self.audit().await;
         let hashes = |records: &Value| -> Vec<Value> {
             records.as_array().unwrap().iter().map(|record| record["hash"].clone()).collect()

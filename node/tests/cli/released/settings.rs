@@ -62,7 +62,7 @@ fn each_released_setting_of_a_node_is_read_and_written_as_before() {
 }
 
 fn write_tree(folder: &Path, config: &RealmConfig) {
-    for (file, text) in ConfigTree::from_config(config).unwrap().0 {
+    for (file, text) in ConfigTree::from_config(config, None).unwrap().0 {
         let path = folder.join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, text).unwrap();
@@ -82,12 +82,12 @@ fn each_released_configuration_is_read_and_written_as_before() {
         }
         let trees = ["full", "least"].map(|name| folder::read(&path.join(name), drop).unwrap());
         let problems =
-            trees.iter().filter_map(|tree| tree.parse(&config).err()).flat_map(|problems| problems.0);
+            trees.iter().filter_map(|tree| tree.parse(&config, None).err()).flat_map(|problems| problems.0);
         report(&release, "config", problems.map(|problem| problem.to_string()).collect());
 
         let [full, _] = trees;
-        assert_eq!(full.parse(&config).unwrap().config, config);
-        let now = ConfigTree::from_config(&config).unwrap().0;
+        assert_eq!(full.parse(&config, None).unwrap().config, config);
+        let now = ConfigTree::from_config(&config, None).unwrap().0;
         let of_file =
             |(file, text): (&String, &String)| missing(file, text, now.get(file).map_or("", String::as_str));
         report(&release, "config/full", full.0.iter().flat_map(of_file).collect());

@@ -38,6 +38,16 @@ pub enum AttemptTarget {
     Separate(KeyedHash),
     /// The passwords of a user that go to the domain, from all sites.
     Password(KeyedHash),
+    /// As `UnknownBrowsers`, outside the company network.
+    Outside(KeyedHash),
+}
+
+impl AttemptTarget {
+    /// The counters that all visitors of a user or a name share.
+    #[must_use]
+    pub fn shared_by(subject: KeyedHash) -> [Self; 4] {
+        [Self::User, Self::UnknownBrowsers, Self::Password, Self::Outside].map(|target| target(subject))
+    }
 }
 
 /// The state of one counter.
@@ -68,6 +78,8 @@ pub enum AttemptVerdict {
         /// When the lock ends.
         until: Timestamp,
     },
+    /// Counted for the typed name only. The account is locked, which the visitor must not learn: the answer is wrong without a check.
+    Barred { remaining: u32 },
 }
 
 impl AttemptCounter {

@@ -36,6 +36,25 @@ pub enum AttemptOrigin {
     SignIn,
     /// An operator's attempt as 0.2.0 writes it. It is part of no streak, so later releases write [`Self::SelfService`].
     Call,
+    SelfServiceOutside,
+    SignInOutside,
+}
+
+impl AttemptOrigin {
+    pub const SELF_SERVICE: [Self; 2] = [Self::SelfService, Self::SelfServiceOutside];
+    pub const WITH_STREAKS: [Self; 4] =
+        [Self::SelfService, Self::SignIn, Self::SelfServiceOutside, Self::SignInOutside];
+
+    #[must_use]
+    pub fn is_sign_in(self) -> bool {
+        matches!(self, Self::SignIn | Self::SignInOutside)
+    }
+
+    /// Whether it is outside the company network, where failures are counted apart.
+    #[must_use]
+    pub fn is_outside(self) -> bool {
+        matches!(self, Self::SelfServiceOutside | Self::SignInOutside)
+    }
 }
 
 /// What a policy does against the guesses of strangers, or the realm for the sign-in of staff.
@@ -47,7 +66,7 @@ pub struct GuessRules {
 
 impl GuessRules {
     /// The limit of NIST SP 800-63B, 3.2.2.
-    pub const RECOMMENDED_MAX: u32 = 100;
+    pub const DEFAULT_MAX_FAILURES: u32 = 100;
 
     /// Whether one of them applies. Then the realm remembers browsers.
     #[must_use]
@@ -75,6 +94,35 @@ pub struct MethodAttempt {
     pub browser: Option<KeyedHash>,
     /// How many wrong passwords the domain may get, from all sites together.
     pub password_limit: Option<LockoutSettings>,
+}
+
+/// The keys under which a typed name would be counted if it had no account.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NameKeys {
+    pub subject: KeyedHash,
+    pub counter: KeyedHash,
+}
+
+/// An attempt before any proof. The account's counters limit it, but the visitor sees only those of the name that they typed.
+/// Otherwise a lock would show that two names belong to one account.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedAttempt {
+    pub account: MethodAttempt,
+    pub name: NameKeys,
+}
+
+/// The names under which attempts at one account have failed. What unlocks the account unlocks them too.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct TypedNames {
+    /// The latest first.
+    pub subjects: Vec<KeyedHash>,
+    pub until: Timestamp,
+}
+
+impl TypedNames {
+    pub const MAX_PER_USER: usize = 8;
+    /// The longest lock that a policy can set.
+    pub const LIFETIME: Span = Span::days(30);
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

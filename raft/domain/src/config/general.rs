@@ -25,6 +25,7 @@ use crate::types::time::Span;
 use crate::webhook::Webhook;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 
 /// Settings that belong to no policy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,7 +101,7 @@ pub struct GeneralSettings {
     pub attempts: AttemptSettings,
     #[serde(default, with = "document::only", skip_serializing_if = "LanguageSettings::is_default")]
     pub languages: Box<LanguageSettings>,
-    /// The organisation's own networks. If it is empty, only the visitors of DMZ nodes are outside.
+    /// The organisation's own networks. If it is empty, the addresses that the internet does not route take its place.
     #[serde(default, serialize_with = "document::only::serialize", skip_serializing_if = "Vec::is_empty")]
     #[serde(deserialize_with = "pasted_list::deserialize_in_document")]
     pub inside_networks: Vec<IpNetwork>,
@@ -152,6 +153,26 @@ impl GeneralSettings {
             attempts: AttemptSettings::default(),
             languages: Box::default(),
             inside_networks: Vec::new(),
+        }
+    }
+
+    /// Whether an address is in the company network.
+    #[must_use]
+    pub fn is_inside(&self, address: IpAddr) -> bool {
+        if !self.inside_networks.is_empty() {
+            return self.inside_networks.iter().any(|network| network.contains(address));
+        }
+        match address.to_canonical() {
+            // A request without a peer comes from the node's own host.
+            IpAddr::V4(address) => {
+                address.is_loopback()
+                    || address.is_private()
+                    || address.is_link_local()
+                    || address.is_unspecified()
+            }
+            IpAddr::V6(address) => {
+                address.is_loopback() || address.is_unique_local() || address.is_unicast_link_local()
+            }
         }
     }
 

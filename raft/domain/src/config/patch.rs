@@ -6,6 +6,7 @@
 //! Invariant: unless it has a key by position, a patch that is sent again changes nothing.
 
 use super::identity::ObjectIdentity;
+use super::written::{SafeDefaults, check_issuer};
 use super::{ConfigProblem, RealmConfig};
 use passquorum_text::find_by_name;
 use serde_json::{Map, Value, json};
@@ -16,15 +17,17 @@ const APPEND_KEY: &str = "-";
 const WHOLE_LIST_MESSAGE: &str = r#"this would replace all objects of the list; use {"NAME": {…}} to change one, {"NAME": null} to remove one, or {"-": {…}} to add one"#;
 
 impl RealmConfig {
-    /// The patched configuration, not yet validated.
-    pub fn with_patch(&self, patch: &Value) -> Result<Self, ConfigProblem> {
+    /// The patched configuration, not yet validated. A policy or identity provider that it adds is a whole object, which gets `defaults`.
+    pub fn with_patch(&self, patch: &Value, defaults: Option<SafeDefaults>) -> Result<Self, ConfigProblem> {
         if patch.get("revision").is_some() {
             return Err(problem("revision", "leave it out, or send it in the header If-Match"));
         }
         let patch = &self.with_connection_ids(patch);
-        let mut merge = Merge::new(self);
+        let mut merge = Merge::new(self, defaults);
         let next = merge.apply(self, patch)?;
-        if !merge.uses_position && Merge::new(&next).apply(&next, patch).is_ok_and(|again| again != next) {
+        if !merge.uses_position
+            && Merge::new(&next, defaults).apply(&next, patch).is_ok_and(|again| again != next)
+        {
             let message = "sent again, this patch would change other objects, since its keys would then mean them; use ids";
             return Err(problem(&common_path(patch), message));
         }
@@ -89,15 +92,47 @@ struct Merge {
     uses_position: bool,
     /// The JSON pointer of each list that got an item, and its length before.
     extended: Vec<(String, usize)>,
+    defaults: Option<SafeDefaults>,
 }
 
 impl Merge {
-    fn new(config: &RealmConfig) -> Self {
+    fn new(config: &RealmConfig, defaults: Option<SafeDefaults>) -> Self {
         let aliases =
             config.connections.iter().map(|connection| (connection.alias.clone(), connection.id.to_string()));
         let workflows = config.policies.iter().flat_map(|policy| &policy.workflows);
         let titles = workflows.map(|workflow| (workflow.display_name().to_owned(), workflow.name.clone()));
-        Self { synonyms: aliases.chain(titles).collect(), uses_position: false, extended: Vec::new() }
+        Self {
+            synonyms: aliases.chain(titles).collect(),
+            uses_position: false,
+            extended: Vec::new(),
+            defaults,
+        }
+    }
+
+    fn complete_added(
+        &self,
+        next: &mut RealmConfig,
+        document: &Value,
+        current: &RealmConfig,
+    ) -> Result<(), ConfigProblem> {
+        let Some(defaults) = self.defaults else { return Ok(()) };
+        let old_len = |list: &str| {
+            self.extended.iter().find(|(pointer, _)| pointer == list).map_or(usize::MAX, |(_, len)| *len)
+        };
+        let written = |pointer: &str| document.pointer(pointer).unwrap_or(&Value::Null);
+        for (index, policy) in next.policies.iter_mut().enumerate().skip(old_len("/policies")) {
+            defaults.complete_policy(
+                policy,
+                written(&format!("/policies/{index}")),
+                &next.general.factors,
+                current,
+            );
+        }
+        let mut issuers =
+            next.general.factors.issuers.iter().enumerate().skip(old_len("/general/factors/issuers"));
+        issuers
+            .find_map(|(index, issuer)| check_issuer(index, issuer, written("/general/factors"), current))
+            .map_or(Ok(()), Err)
     }
 
     fn apply(&mut self, config: &RealmConfig, patch: &Value) -> Result<RealmConfig, ConfigProblem> {
@@ -106,7 +141,8 @@ impl Merge {
         };
         let mut document = config.to_full_document();
         self.merge(&mut document, patch, "", "")?;
-        let next: RealmConfig = parse(document)?;
+        let mut next: RealmConfig = parse(document.clone())?;
+        self.complete_added(&mut next, &document, config)?;
         if self.extended.is_empty() {
             return Ok(next);
         }

@@ -15,6 +15,9 @@ pub struct DomainPasswordRules {
     pub complexity: bool,
     /// How many earlier passwords cannot be used again.
     pub history: u32,
+    /// Whether the server ignores that history on every reset, as Samba does. The realm then enforces it.
+    #[serde(skip)]
+    pub resets_skip_history: bool,
     /// What the server demands beyond these.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub further: Vec<Rule>,
@@ -27,6 +30,7 @@ impl DomainPasswordRules {
         min_length: 0,
         complexity: false,
         history: 0,
+        resets_skip_history: false,
         further: Vec::new(),
     };
 

@@ -226,6 +226,7 @@ mod tests {
         ];
         let policy = PasswordPolicy::from_rules(PolicyId(uuid::Uuid::nil()), "", rules);
         let domain = DomainPasswordRules {
+            resets_skip_history: false,
             source: RulesSource::Domain,
             min_length: 8,
             complexity: true,

@@ -4,8 +4,8 @@ use super::ManagementPolicy;
 use super::helpdesk::{CallerVerification, HelpdeskTask};
 use super::methods::{ListedMethod, MethodList};
 use super::password_rules::{CommonRule, LengthRule, PasswordRule};
-use super::workflow::{Factor, PrivilegedRequirement, ProofRequirement};
-use crate::authentication::method_attempt::GuessRules;
+use super::recommended::built_in_factors;
+use super::workflow::{PrivilegedRequirement, ProofRequirement};
 use std::fmt;
 use std::str::FromStr;
 
@@ -33,7 +33,13 @@ impl PolicyPreset {
         }
     }
 
-    /// Applies it to a policy that has default settings. Passkeys are left out unless the realm `has_passkeys`.
+    /// Gives a new policy this preset and the recommended safeguards. Passkeys are left out unless the realm `has_passkeys`.
+    pub fn set_up(self, policy: &mut ManagementPolicy, has_passkeys: bool) {
+        self.apply(policy, has_passkeys);
+        policy.add_safeguards(|_| true);
+    }
+
+    /// Sets what differs between the presets, in a policy that has default settings.
     pub fn apply(self, policy: &mut ManagementPolicy, has_passkeys: bool) {
         let (needs, min) = match self {
             Self::Standard => (ProofRequirement::default(), 12),
@@ -45,10 +51,8 @@ impl PolicyPreset {
                 });
             }
         };
-        let factors =
-            has_passkeys.then_some(Factor::Passkey).into_iter().chain([Factor::App, Factor::RecoveryCode]);
         policy.set_methods(MethodList {
-            offered: factors.map(ListedMethod::Factor).collect(),
+            offered: built_in_factors(has_passkeys).map(ListedMethod::Factor).collect(),
             needs,
             privileged: Some(PrivilegedRequirement {
                 groups: Vec::new(),
@@ -58,10 +62,7 @@ impl PolicyPreset {
         });
         policy.password_rules =
             vec![PasswordRule::Length(LengthRule { min, max: 128 }), PasswordRule::Common(CommonRule {})];
-        policy.safeguards.exclude_protected = true;
         policy.safeguards.require_notification = self == Self::Strict;
-        policy.safeguards.separate_counters = true;
-        policy.safeguards.max_failures = Some(GuessRules::RECOMMENDED_MAX);
         let helpdesk = &mut policy.helpdesk;
         helpdesk.tasks = [
             HelpdeskTask::UnlockProfile,

@@ -8,18 +8,16 @@ use crate::types::utc::Date;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeSet;
 
+/// The switches in [`Self::PROTECTIONS`] are read through the file `config/protections.rs`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Safeguards {
-    /// Protected accounts are served only if they are in one of `protected_groups`.
     pub exclude_protected: bool,
-    /// Their members count as privileged.
+    /// Protected accounts are served only if they are in one of these. Their members count as privileged.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub protected_groups: Vec<RoleScope>,
     /// No password is reset unless the user gets an email about it.
     pub require_notification: bool,
-    /// The guesses of strangers lock neither a known browser nor a method that cannot be guessed, and do not use up the messages of a
-    /// user who has passed a proof.
     pub separate_counters: bool,
     /// After this many failures in a row a method is off for unknown browsers, until the user has used a passcode.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,10 +55,8 @@ pub struct Safeguards {
     /// How long it takes until a helpdesk passcode works.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "deserialize_delay")]
     pub passcode_delay: Option<Span>,
-    /// Notices have the link *This was not me*.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub objection_link: bool,
-    /// An account gets few links for a first password, and a notice of each.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub limit_links: bool,
     /// Accounts with *Smart card is required* may get a password.

@@ -2,6 +2,7 @@
 
 mod absence;
 mod access;
+mod allowance;
 mod approval;
 mod attempt;
 mod backups;
@@ -26,6 +27,7 @@ mod label;
 mod level;
 mod link_limit;
 mod method_attempt;
+mod named_attempt;
 mod node;
 mod objection;
 mod offline;
@@ -243,6 +245,11 @@ impl<'a> ApplyContext<'a> {
                 self.void_after_rollback(keep_api_tokens);
                 Ok(CommandEffect::Done)
             }
+            Action::CountNamedAttempt(attempt) => self.count_named_attempt(&attempt),
+            Action::DecideNamedAttempt { attempt, right: is_correct } => {
+                self.decide_named_attempt(&attempt, is_correct)
+            }
+            Action::RecordAllowances(batch) => self.record_allowances(batch),
             Action::RemovePersonalData(person) => {
                 self.remove_personal_data(*person);
                 Ok(CommandEffect::Done)

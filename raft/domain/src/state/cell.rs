@@ -9,7 +9,9 @@ use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::grant::TrustRecord;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
-use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
+use crate::authentication::method_attempt::{
+    FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts, TypedNames,
+};
 use crate::authentication::objection::ObjectionRecord;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
@@ -20,6 +22,7 @@ use crate::directory::{DirectoryId, DistinguishedName, NamingRoot, ObjectGuid};
 use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::absence::Absence;
+use crate::state::allowance::{RealmAllowance, UserAllowance};
 use crate::state::approval::Approval;
 use crate::state::audit::AuditRecord;
 use crate::state::backups::BackupState;
@@ -149,6 +152,10 @@ pub enum CellKey {
     RetentionHold,
     Absence(KeyedHash),
     RollbackAcceptedAt,
+    Allowance,
+    UserAllowance(KeyedHash),
+    TypedNames(KeyedHash),
+    DomainHistorySince,
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -242,6 +249,10 @@ pub enum StateCell {
     RetentionHold(RetentionHold),
     Absence(Absence),
     RollbackAcceptedAt(Timestamp),
+    Allowance(JsonDocument<Arc<RealmAllowance>>),
+    UserAllowance(UserAllowance),
+    TypedNames(TypedNames),
+    DomainHistorySince(Timestamp),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

@@ -15,7 +15,7 @@ use crate::authentication::email_code::NewEmailCode;
 use crate::authentication::email_code::SealedEmail;
 use crate::authentication::exchange::ExchangeKind;
 use crate::authentication::lockout::AttemptTarget;
-use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt};
+use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt, NamedAttempt};
 use crate::authentication::objection::NewObjection;
 use crate::authentication::passcode::{HelpdeskPasscode, NewLink};
 use crate::authentication::password_record::LongPassword;
@@ -26,6 +26,7 @@ use crate::directory::DistinguishedName;
 use crate::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
+use crate::state::allowance::AllowanceBatch;
 use crate::state::approval::ApprovalChange;
 use crate::state::audit::{Actor, AuditEvent, Site};
 use crate::state::backups::BackupChange;
@@ -443,6 +444,13 @@ pub enum Action {
     Trust(KeyedHash, Box<TrustChange>),
     TrackObject(ConnectionId, DistinguishedName, Box<JsonDocument<TrackingChange>>),
     RemovePersonalData(Box<PersonRemoval>),
+    CountNamedAttempt(Box<NamedAttempt>),
+    DecideNamedAttempt {
+        attempt: Box<NamedAttempt>,
+        right: bool,
+    },
+    /// The raise before it has the audit record.
+    RecordAllowances(AllowanceBatch),
 }
 
 impl Action {
@@ -478,6 +486,7 @@ impl Action {
                 | Self::TakeBackAttempts { .. }
                 | Self::RememberClaimedStaff { .. }
                 | Self::MarkHadFactor(_)
+                | Self::RecordAllowances(_)
         )
     }
 }

@@ -38,12 +38,19 @@ impl FeatureLevel {
     /// The level of release 66eb5fee. Adds the time at which a rollback was accepted, the roots of tokens, and the dates of
     /// sponsors' passwords. An unlock or a reset clears the counter of wrong passwords.
     pub const ELEVENTH: Self = Self(11);
+    /// Adds safe defaults, what an upgraded realm keeps despite them, and attempts by location and by typed name.
     pub const TWELFTH: Self = Self(12);
 
     /// The lowest level at which this program serves: that of the previous release. A realm below it is raised to it.
     pub const FLOOR: Self = Self::ELEVENTH;
     /// The highest level that this program supports.
     pub const CURRENT: Self = Self::TWELFTH;
+
+    /// Whether `upgrade finalise` has made the realm safe without any setting. Until then it acts as the previous release does.
+    #[must_use]
+    pub fn has_safe_defaults(self) -> bool {
+        self >= Self::TWELFTH
+    }
 
     /// The level after this one.
     #[must_use]

@@ -122,6 +122,7 @@ finding_codes! {
     StepsFailing, "steps-failing", Bad, "Resets that need this step fail.", StopsSome;
     BalancerLost, "balancer-lost", Warning, "Users of this load balancer do not reach this node.";
     UntrustedProxy, "untrusted-proxy", Warning, "If it is a load balancer, all its users share one limit, and are refused now.";
+    UnlistedProxy, "unlisted-proxy", Note, "Visitors who come through this proxy count as outside the company network.";
     ControllerClock, "controller-clock", Warning, "If the node's clock is the wrong one, valid codes from authenticator apps are rejected.", StopsFactor("app".to_owned());
     DirectoryUnreachable, "directory-unreachable", Warning, FORWARDED_IMPACT;
     DirectoryTls, "directory-tls", Warning, FORWARDED_IMPACT;

@@ -45,7 +45,7 @@ proptest! {
                 let origin = state.revision(revision).unwrap().origin.clone().unwrap();
                 prop_assert_eq!((origin.at, origin.actor), (at, actor));
                 prop_assert_eq!(&state.revision(Revision(revision.0 - 1)).unwrap().config, before.config().unwrap());
-            } else if before.realm().is_some() {
+            } else if before.realm().is_some() && before.level() == state.level() {
                 prop_assert_eq!(numbers(&state), numbers(&before));
             }
         }

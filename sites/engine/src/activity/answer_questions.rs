@@ -84,7 +84,7 @@ impl ActivityHandler for QuestionAuthentication {
         let mut answers = answers;
         // Hash at most one answer per question, so that the cost is the same with and without a profile.
         answers.truncate(selected.texts.len());
-        let results = match (profile, selected.indices) {
+        let results = match (attempt.admit(profile), selected.indices) {
             (Some(profile), Some(indices)) => {
                 app.hasher.run(move || profile.verify(&indices, &answers)).await??
             }

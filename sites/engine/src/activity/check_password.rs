@@ -6,6 +6,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult, count_attempt};
+use crate::users::current_password;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use passquorum_async_methods::async_methods;
@@ -13,6 +14,7 @@ use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::policy::workflow::PasswordAuthentication;
 use passquorum_domain::ports::PasswordCheck;
+use passquorum_domain::types::time::Timestamp;
 
 #[async_methods]
 impl ActivityHandler for PasswordAuthentication {
@@ -51,7 +53,9 @@ impl ActivityHandler for PasswordAuthentication {
             return Ok(StepResult::retry(problems));
         };
         match verify_password(context, &password).await? {
-            PasswordCheckOutcome::Correct => Ok(StepResult::passed()),
+            PasswordCheckOutcome::Correct { doubted_until } => {
+                Ok(StepResult { password_doubted_until: doubted_until, ..StepResult::passed() })
+            }
             PasswordCheckOutcome::Wrong(attempt) => {
                 problems.add(
                     "password",
@@ -79,9 +83,12 @@ pub(super) fn build_form(texts: &Texts) -> StepForm {
 
 /// How a password check ended.
 pub(crate) enum PasswordCheckOutcome {
-    Correct,
+    Correct {
+        /// Set if the password may be one that was replaced.
+        doubted_until: Option<Timestamp>,
+    },
     /// The password is wrong, or the account cannot log on. A visitor without a proof must not learn which.
-    Wrong(CountedAttempt),
+    Wrong(Box<CountedAttempt>),
 }
 
 /// Counts an attempt, tries the password, and reports how it ended.
@@ -93,7 +100,8 @@ pub(crate) async fn verify_password(
     let attempt = count_attempt(context, Some(GuessableMethod::Password), [password.expose()]).await?;
     let mut cause = failure::REFUSED;
     let mut directory_error = None;
-    let is_correct = match context.user() {
+    let mut doubted_until = None;
+    let is_correct = match attempt.admit(context.user()) {
         None => false,
         Some(user) => {
             let directory = context.open_directory(user).await?;
@@ -102,7 +110,10 @@ pub(crate) async fn verify_password(
             if record.status.locked {
                 cause = failure::LOCKED;
             }
-            match directory.check_password(&record, password).await {
+            let check =
+                current_password::check(ports, context.config(), &*directory, &record, password).await;
+            doubted_until = check.as_ref().ok().and_then(|(_, until)| *until);
+            match check.map(|(check, _)| check) {
                 Ok(
                     PasswordCheck::Right
                     | PasswordCheck::RightButMustChange
@@ -122,7 +133,7 @@ pub(crate) async fn verify_password(
     match directory_error {
         // An unknown name gets no bind, so an error page after a refusal would show that this one exists.
         Some(error) if !error.is_server_trouble() => Err(error.into()),
-        _ if is_correct => Ok(PasswordCheckOutcome::Correct),
-        _ => Ok(PasswordCheckOutcome::Wrong(attempt)),
+        _ if is_correct => Ok(PasswordCheckOutcome::Correct { doubted_until }),
+        _ => Ok(PasswordCheckOutcome::Wrong(Box::new(attempt))),
     }
 }

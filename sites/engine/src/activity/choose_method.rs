@@ -109,6 +109,7 @@ impl ActivityHandler for AuthenticationMethods {
         Ok(StepResult {
             strength: result.strength,
             method: result.method,
+            password_doubted_until: result.password_doubted_until,
             ..complete_method(context, self, index).await?
         })
     }

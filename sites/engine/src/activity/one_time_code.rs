@@ -38,7 +38,7 @@ pub(super) async fn spend_code(
     };
     let policy = context.policy()?;
     let attempt = count_attempt(context, method, [code.to_string().as_str()]).await?;
-    let action = to_action(context.subject(), code);
+    let action = to_action(context.subject(), attempt.admit(Some(code)).unwrap_or(KeyedHash([0; 32])));
     let spent = !has_lost_basis(context, code).await?
         && match ports.commit_with_id(request, Actor::Anonymous, action, None).await {
             Ok(_) => true,

@@ -4,9 +4,10 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::visitor::session::BrowserId;
 use passquorum_domain::authentication::method_attempt::{
-    AttemptOrigin, GuessRules, GuessableMethod, MethodAttempt,
+    AttemptOrigin, GuessRules, GuessableMethod, MethodAttempt, NameKeys,
 };
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -27,6 +28,9 @@ pub struct Claimant {
     pub dialogue: Uuid,
     /// None if the visitor talks to a program or an operator.
     pub browser: Option<BrowserId>,
+    pub location: Location,
+    /// The keys of the typed name, while the visitor has passed no proof.
+    pub name: Option<NameKeys>,
 }
 
 impl Claimant {
@@ -40,11 +44,18 @@ impl Claimant {
             origin: AttemptOrigin::SelfService,
             dialogue,
             browser: None,
+            location: Location::Inside,
+            name: None,
         }
     }
 
     pub fn guess_rules(&self, config: &RealmConfig) -> GuessRules {
         config.guess_rules(self.origin, self.policy)
+    }
+
+    /// The keys whose counters the visitor sees in place of the account's.
+    pub(crate) fn shown_name(&self, ports: &Ports) -> Option<NameKeys> {
+        self.name.filter(|name| name.subject != self.subject && ports.has_safe_defaults())
     }
 
     pub(super) fn to_attempt(
@@ -53,7 +64,12 @@ impl Claimant {
         id: AttemptId,
         method: Option<GuessableMethod>,
     ) -> Result<MethodAttempt, VaultError> {
-        let Self { subject, counter, policy, origin, .. } = self;
+        let Self { subject, counter, policy, .. } = self;
+        let origin = match self.origin {
+            origin if self.location == Location::Inside || !ports.has_safe_defaults() => origin,
+            AttemptOrigin::SignIn => AttemptOrigin::SignInOutside,
+            _ => AttemptOrigin::SelfServiceOutside,
+        };
         let dialogue = self.derive_key(ports, "dialogue", self.dialogue.as_bytes())?;
         let browser = self.browser_key(ports)?;
         Ok(MethodAttempt {

@@ -43,11 +43,11 @@ impl SourceAttempts {
         self
     }
 
-    /// Uncounts them after a success, if the realm counts only failures. Other attempts stay counted: otherwise an attacker with one
+    /// Uncounts them after a success. Other attempts stay counted: otherwise an attacker with one
     /// account could guess at others without limit. An error is only logged.
     pub async fn refund(&self, ports: &Ports) {
         let Self { source, attempts } = self.clone();
-        if ports.local_config().is_some_and(|config| config.general.attempts.source_counts_only_failures)
+        if ports.local_config().is_some_and(|config| config.general.attempts.counts_only_failures())
             && let Err(error) =
                 ports.commit(Actor::Anonymous, Action::TakeBackAttempts { source, attempts }).await
         {

@@ -2,7 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use passquorum_domain::config::{ConfigChange, ObjectDifference};
+use passquorum_domain::config::ObjectDifference;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::BundleSigner;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -17,7 +17,8 @@ pub struct ImportPlanResponse {
     pub signer: BundleSigner,
     /// The revision on which the change is based.
     pub base: Revision,
-    pub change: ConfigChange,
+    /// As `POST /api/v1/config/changes` takes it.
+    pub change: serde_json::Value,
     pub differences: Vec<ObjectDifference>,
     pub warnings: Vec<String>,
 }

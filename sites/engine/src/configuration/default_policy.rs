@@ -45,8 +45,15 @@ pub fn password_rules() -> Vec<PasswordRule> {
 /// The settings for factors, with the address of a node as that of the sites if they have none and passkeys work there.
 pub fn factors_for_site(config: &RealmConfig, site: Option<SiteUrl>) -> FactorSettings {
     let current = &*config.general.factors;
-    let proposed = FactorSettings { sites: Vec::from_iter(site), ..current.clone() };
-    if current.sites.is_empty() && has_passkeys(&proposed) { proposed } else { current.clone() }
+    let mut proposed = FactorSettings { sites: Vec::from_iter(site), ..current.clone() };
+    if !current.sites.is_empty() || !proposed.has_passkeys() {
+        return current.clone();
+    }
+    // Staff who have the built-in second factors of a realm without passkeys get those of one with passkeys.
+    if current.staff.second_factors == FactorSettings::default().second_factors() {
+        proposed.staff.second_factors.insert(0, Factor::Passkey);
+    }
+    proposed
 }
 
 /// The same with the address that the realm's first node got from `init --site-url`.
@@ -54,10 +61,6 @@ pub fn factors_for_first_node(ports: &Ports, config: &RealmConfig) -> FactorSett
     let state = ports.consensus.local_state();
     let first = state.instances().find(|instance| instance.is_active());
     factors_for_site(config, first.and_then(|instance| instance.site_url.parse().ok()))
-}
-
-pub fn has_passkeys(factors: &FactorSettings) -> bool {
-    factors.available_factors().contains(&Factor::Passkey)
 }
 
 /// The change that saves a policy, as the first of all if `is_first`. It saves `factors` too if the policy needs them for passkeys.

@@ -3,10 +3,11 @@
 
 use super::judgement::Judgement;
 use super::plan::{ChangePlan, PLAN_FRESHNESS, ProblemFormatter};
-use super::{alerts, directory_names, history, scripts, sealed_passwords, tracking};
+use super::{directory_names, history, scripts, sealed_passwords, tracking};
 use crate::audit::note::seal_with_facts;
 use crate::error::AppError;
 use crate::locale::realm_texts;
+use crate::notify::alerts;
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
@@ -180,6 +181,9 @@ impl DraftEdit {
                 }
                 Err(problems) => edit.problems.extend(problems),
             }
+        }
+        if state.level().has_safe_defaults() {
+            edit.warnings.extend(edit.change.turn_protections_on());
         }
         let next = current.with_change(edit.change.clone());
         let next = next.map_err(|problems| edit.problems.extend(problems)).ok();

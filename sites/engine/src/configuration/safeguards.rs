@@ -4,14 +4,15 @@
 
 pub mod administrator;
 mod list;
+pub mod protections;
 
-pub(super) use list::always_needs_approval;
 pub use list::{CHANGE_NEEDS_METHOD, PASSWORD_TASKS_INSIDE, REGISTRATION_DEADLINE};
 
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::recommended::GRACE_DAYS;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use serde::{Deserialize, Serialize};
@@ -20,8 +21,6 @@ use serde::{Deserialize, Serialize};
 pub const CHANGE_NOTE: &str = "Turn on recommended safeguards";
 /// The safeguard that replaces security questions.
 pub const NO_QUESTIONS: &str = "no-questions";
-/// How long users have to register.
-const GRACE_DAYS: u16 = 30;
 
 #[derive(Clone, Copy)]
 pub struct Safeguard {
@@ -49,7 +48,6 @@ struct PolicyDefaults {
 #[derive(Clone, Copy)]
 enum Prerequisite {
     MailServer,
-    AlertAddress,
     Passcodes,
     Factors,
     TwoMethods,
@@ -102,7 +100,7 @@ impl SafeguardEdit {
 
 impl Safeguard {
     /// A later one may need an earlier one.
-    pub const ALL: [Self; 21] = list::SAFEGUARDS;
+    pub const ALL: [Self; 15] = list::SAFEGUARDS;
 
     #[must_use]
     pub fn find(name: &str) -> Option<Self> {
@@ -118,7 +116,7 @@ impl Safeguard {
     /// Checks no prerequisite. Dates and limits that are set stay.
     pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp) {
         let defaults = PolicyDefaults {
-            has_passkeys: super::default_policy::has_passkeys(&config.general.factors),
+            has_passkeys: config.general.factors.has_passkeys(),
             deadline: Date::from_timestamp(now.plus(Span::days(GRACE_DAYS.into()))),
         };
         self.edit.apply(config, defaults);
@@ -178,7 +176,7 @@ pub fn count_off(config: &RealmConfig) -> usize {
     Safeguard::ALL.iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config)).count()
 }
 
-/// Gives a new policy each safeguard that any policy has, with the values of the first such policy, and names them in a
+/// Gives a new policy each further safeguard that any policy has, with the values of the first such policy, and names them in a
 /// sentence. Its methods stay as they were chosen.
 pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolicy) -> Option<String> {
     let mut extended = config.clone();
@@ -198,7 +196,10 @@ pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolic
         let mut guarded = alone.policies.pop()?;
         list::copy_values(safeguard.name, &source.safeguards, &mut guarded.safeguards);
         let change = ConfigChange::PutPolicy(Box::new(guarded.clone()));
-        if extended.new_unusable_problems(&change).is_empty() && extended.with_change(change).is_ok() {
+        if guarded != *policy
+            && extended.new_unusable_problems(&change).is_empty()
+            && extended.with_change(change).is_ok()
+        {
             *policy = guarded;
             titles.push(safeguard.title);
         }
@@ -213,15 +214,9 @@ pub fn location_advice(config: &RealmConfig) -> Option<String> {
     if !config.policies.iter().any(|policy| policy.safeguards.has_location_rules()) {
         return None;
     }
-    let networks = &config.general.inside_networks;
-    let problem = if networks.is_empty() {
-        "No company networks are listed, so only visitors of a passquorum server in your DMZ count as external.".to_owned()
-    } else {
-        let network = networks.iter().find(|network| network.is_unrestricted())?;
-        format!("The company network {network} includes the internet.")
-    };
+    let network = config.general.inside_networks.iter().find(|network| network.is_unrestricted())?;
     Some(format!(
-        "{problem} If the internet reaches a server outside your DMZ, set Company networks on the page General."
+        "The company network {network} includes the internet. If the internet reaches a server outside your DMZ, correct Company networks on the page General."
     ))
 }
 
@@ -234,13 +229,8 @@ impl Prerequisite {
             let names: Vec<_> = lacking.map(|policy| policy.name.as_str()).collect();
             (!names.is_empty()).then(|| format!("{remedy} in these policies: {}.", names.join(", ")))
         };
-        let email = config.general.email.as_ref();
         match self {
-            Self::MailServer => unless(email.is_some(), "Add a mail server."),
-            Self::AlertAddress => unless(
-                email.is_some_and(|email| !email.administrators.is_empty()),
-                "Add an administrator's address to the email settings.",
-            ),
+            Self::MailServer => unless(config.general.email.is_some(), "Add a mail server."),
             Self::Passcodes => in_each_policy(
                 ManagementPolicy::accepts_passcodes,
                 "Turn on the workflow for temporary access codes",
@@ -248,10 +238,9 @@ impl Prerequisite {
             Self::Factors => {
                 in_each_policy(|policy| policy.factors().next().is_some(), "Offer a strong method")
             }
-            Self::TwoMethods => in_each_policy(
-                |policy| policy.methods.as_ref().is_some_and(|list| list.offered.len() > 1),
-                "List at least two methods",
-            ),
+            Self::TwoMethods => {
+                in_each_policy(ManagementPolicy::offers_two_methods, "List at least two methods")
+            }
             Self::AdministratorAccess => unless(
                 context.keeps_administrator
                     || config.general.factors.staff.second_factor_roles.contains(&StaffRole::Full),

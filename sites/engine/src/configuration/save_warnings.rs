@@ -191,9 +191,6 @@ fn helpdesk_reset_warning(current: &RealmConfig, policy: &ManagementPolicy) -> O
     let was_allowed = current.policy(policy.id)?.helpdesk.tasks.contains(&HelpdeskTask::ResetPassword);
     let (name, tasks) = (&policy.name, &policy.helpdesk.tasks);
     match (was_allowed, tasks.contains(&HelpdeskTask::ResetPassword)) {
-        (false, true) if policy.safeguards.objection_link => Some(format!(
-            "This allows operators to set new passwords in the policy {name}, so that they can secure an account after a “This was not me” report. The policy forbids that today."
-        )),
         (true, false) if tasks.contains(&HelpdeskTask::AssignPasscode) && policy.accepts_passcodes() => {
             Some(format!(
                 "Operators can still assign a temporary access code in the policy {name}, which can lead to a new password. To prevent that, turn that action off too."

@@ -6,6 +6,7 @@ use crate::ports::Ports;
 use passquorum_domain::authentication::secret::SecretError;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, ScimTarget};
 use passquorum_domain::config::factors::{FactorSettings, MessageProvider, OidcIssuer, RadiusServer};
+use passquorum_domain::config::written::write_factors;
 use passquorum_domain::config::{ConfigProblem, GeneralSettings};
 use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::types::blob::Blob;
@@ -247,7 +248,7 @@ fn visit_json_owners(settings: &mut Value, mut visit: impl FnMut(String, &str, &
 
 /// The settings as JSON, without their secrets.
 pub fn without_secrets(settings: &FactorSettings) -> Value {
-    let mut json = serde_json::to_value(settings).unwrap_or_default();
+    let mut json = write_factors(settings);
     visit_json_owners(&mut json, |_, name, owner| drop(owner.remove(name)));
     json
 }

@@ -437,7 +437,6 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
                 factors::EMERGENCY_GROUPS,
                 factors::SECOND_FACTOR_ROLES,
                 factors::SECOND_FACTORS,
-                factors::FIRST_FACTOR,
                 factors::REAUTH_INTERVAL,
             ],
             &[factors::BULK_APPROVAL],

@@ -175,7 +175,7 @@ pub async fn adopt(
             let detail = Some(ports.seal_detail(&note)?);
             let adoption = action(connection, &name, TrackingChange::Adopt(new));
             ports.commit_with_detail(actor.clone(), adoption, detail).await?;
-            super::alerts::report(ports, &actor, &effect, "").await;
+            crate::notify::alerts::report(ports, &actor, &effect, "").await;
             adopted.push(Adoption { name, effect });
         }
     }

@@ -50,7 +50,7 @@ impl RegistrationNeed {
         Ok(Some(Self {
             gap,
             factors,
-            needs_staff_passcode: settings.staff.first_factor_needs_passcode && !staff_factors.is_empty(),
+            needs_staff_passcode: settings.staff.guards_first_factor() && !staff_factors.is_empty(),
             needs_work_mailbox: ability.needs_work_mailbox,
         }))
     }

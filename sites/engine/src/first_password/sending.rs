@@ -180,7 +180,7 @@ pub async fn send_link(
         .clone()
         .unwrap_or_else(|| Basis { was_enabled: !record.status.is_closed(), ..state.new_basis(subject) });
     let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, basis, &note).await?;
-    if policy.safeguards.limit_links && state.stored_outcome(sender.request).is_none() {
+    if policy.safeguards.limits_links() && state.stored_outcome(sender.request).is_none() {
         notify_account(app, &sender, &account).await;
     }
 
@@ -238,7 +238,7 @@ async fn store_link(
 ) -> Result<(Timestamp, Timestamp), AppError> {
     let subject = new_link.subject;
     let secret = new_link.secret;
-    let action = GrantStep::Link { link: Box::new(new_link), is_limited: policy.safeguards.limit_links }
+    let action = GrantStep::Link { link: Box::new(new_link), is_limited: policy.safeguards.limits_links() }
         .into_action(basis);
     ports
         .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))

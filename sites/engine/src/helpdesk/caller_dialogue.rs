@@ -97,7 +97,7 @@ pub(super) async fn available_methods(
     user: &PersonStatus,
 ) -> Result<Vec<MethodOption>, AppError> {
     let mut options = Vec::new();
-    if user.caller.allows_tasks() || user.locked.is_some() {
+    if user.caller.allows_tasks() || user.caller_locked_until.is_some() {
         return Ok(options);
     }
     for factor in user.policy.caller_factors() {

@@ -76,5 +76,5 @@ pub(super) async fn submit_step(
 
 /// A locked user gets no message either.
 fn ensure_not_locked(user: &PersonStatus) -> Result<(), AppError> {
-    user.locked.as_ref().map_or(Ok(()), |(_, until)| Err(Rejection::Locked { until: *until }.into()))
+    user.caller_locked_until.map_or(Ok(()), |until| Err(Rejection::Locked { until }.into()))
 }

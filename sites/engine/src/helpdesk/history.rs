@@ -135,7 +135,7 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
         let threshold = user
             .threshold
             // The attempts left may be those of the domain's lower limit.
-            .filter(|_| state.config().is_some_and(|config| !config.general.attempts.one_password_counter))
+            .filter(|_| state.config().is_some_and(|config| !config.general.attempts.limits_passwords()))
             .filter(|_| config_change.is_none_or(|config_change| config_change.seq < entry.seq));
         let mut description = describe_entry(entry, flat.as_ref(), &names, threshold);
         if let Some(flat) = flat {

@@ -29,7 +29,6 @@ use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch};
 use crate::visitor::FormData;
 use passquorum_domain::authentication::grant::{Basis, GrantKind};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -175,9 +174,7 @@ async fn load_status(
             ),
         locked,
         any_lock_until: state.latest_lock_end(subject, now),
-        methods_off: (policy.safeguards.max_failures.into_iter())
-            .flat_map(|max| state.disabled_methods(subject, AttemptOrigin::SelfService, max))
-            .collect(),
+        methods_off: state.disabled_methods(subject, policy.safeguards.guess_rules()).collect(),
         is_lock_imposed: counter.is_some_and(|counter| counter.admin_lock_end(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
         passcode_from: passcode.and_then(|passcode| passcode.valid_from),
@@ -195,6 +192,10 @@ async fn load_status(
         },
         has_notice_address: !notify::notice_addresses(ports, record, Some(&stored)).is_empty()
             || notify::has_suspended_address(state, subject),
+        caller_locked_until: [AttemptTarget::User(subject), AttemptTarget::UnknownBrowsers(subject)]
+            .into_iter()
+            .filter_map(|target| state.locked_until(target, now))
+            .max(),
         is_locked_everywhere: state.locked_until(AttemptTarget::User(subject), now).is_some(),
         caller: caller::status(
             context,

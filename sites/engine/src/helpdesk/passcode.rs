@@ -124,7 +124,7 @@ pub(crate) async fn assign(
     let step = GrantStep::Passcode(Box::new(HelpdeskPasscode {
         subject,
         secret: passcode.secret,
-        delay: user.policy.safeguards.passcode_delay,
+        delay: delivery::delay(ports, user),
         lifetime,
         password: PasswordDate { set: user.record.password_set },
         is_approved: user.is_approved(),

@@ -68,7 +68,9 @@ pub struct PersonStatus {
     pub can_enforce_update: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
-    /// Whether that lock also stops known browsers, passkeys and recovery codes.
+    /// The end of a lock that also stops the operator's questions. Failures outside the company network cause none.
+    pub caller_locked_until: Option<Timestamp>,
+    /// Whether the lock also stops known browsers, passkeys and recovery codes.
     pub is_locked_everywhere: bool,
     /// When the last lock ends, including those of the password alone or of one browser.
     pub any_lock_until: Option<Timestamp>,
@@ -286,7 +288,7 @@ impl PersonStatus {
             | CallerStatus::Verified(_)
             | CallerStatus::AnswersRevealed(_) => false,
         };
-        has_method && self.locked.is_some()
+        has_method && self.caller_locked_until.is_some()
     }
 
     /// Whether the task may be done for this user at all, once the caller is verified.

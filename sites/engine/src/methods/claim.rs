@@ -246,7 +246,7 @@ impl<'a> IdentityClaim<'a> {
         };
         let is_registered = state.credentials(self.subject).any(|credential| credential.kind == kind);
         let cause = if is_registered { cause } else { failure::UNREGISTERED };
-        let Some((id, used)) = find(&state).filter(|_| self.user.is_some()) else {
+        let Some((id, used)) = find(&state).filter(|_| attempt.admit(self.user).is_some()) else {
             return self.record_failure(&attempt, field, error_key, [term, cause]).await;
         };
         if state.is_suspended(self.subject, &MethodId::Credential(kind, id)) {

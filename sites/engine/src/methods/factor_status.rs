@@ -3,6 +3,7 @@
 use super::{FactorOwner, credential_kind, credentials, method_for, provider};
 use crate::error::AppError;
 use crate::ports::listings::ListedAccount;
+use crate::users::directory_number::NumberTrust;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
@@ -101,6 +102,7 @@ pub(crate) fn reaches_listed_user(
     factor: &Factor,
     settings: &FactorSettings,
     listed: &ListedAccount,
+    numbers: &NumberTrust<'_>,
 ) -> bool {
     let mut values = settings
         .user_attributes(factor)
@@ -110,7 +112,7 @@ pub(crate) fn reaches_listed_user(
         Factor::App | Factor::Passkey | Factor::RecoveryCode => false,
         Factor::Radius | Factor::Identity(_) => values.all(|value| value.is_some()),
         Factor::Provider(name) => settings.provider(name).is_some_and(|config| {
-            provider::build_recipient(config, None, &values.flatten().collect()).is_ok()
+            provider::build_recipient(config, None, &values.flatten().collect(), numbers).is_ok()
         }),
     }
 }

@@ -139,7 +139,7 @@ async fn read_facts(
         may_write_number: relies_on_number
             && method_id::may_write_number(claim.owner(), claim.config).await?,
         needs_passcode: !state.suspended_methods(subject).is_empty()
-            || (settings.staff.first_factor_needs_passcode && !staff_factors.is_empty()),
+            || (settings.staff.guards_first_factor() && !staff_factors.is_empty()),
         may_register_first: status == FactorStatus::NeverHad && proofs.may_register_first,
     })
 }

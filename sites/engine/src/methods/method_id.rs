@@ -2,14 +2,13 @@
 
 use super::{FactorOwner, credential_kind};
 use crate::error::AppError;
-use crate::users::read_back;
+use crate::users::directory_number;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, ProviderParameter};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use std::collections::BTreeSet;
 
 /// The method of a user who has passed this factor, with a credential or without.
 pub(crate) fn for_factor(
@@ -53,17 +52,8 @@ pub(crate) fn passes_factor(method: &MethodId, factor: &Factor, settings: &Facto
 
 /// Whether the user may write a number in the directory that a provider would contact.
 pub(crate) async fn may_write_number(owner: FactorOwner<'_>, config: &RealmConfig) -> Result<bool, AppError> {
-    // Other directories show a user's rights only to that user.
-    let Some(user) = owner.user.filter(|user| read_back::is_in_microsoft_directory(config, user)) else {
-        return Ok(true);
-    };
+    let Some(user) = owner.user else { return Ok(true) };
     let directory = owner.ports.directories.open(user.connection).await?;
-    let attributes: BTreeSet<_> =
-        config.general.factors.providers.iter().flat_map(|provider| &provider.phone_attributes).collect();
-    for attribute in attributes {
-        if directory.may_write_own_attribute(user, None, attribute.name()).await? {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+    let attributes = directory_number::attributes(config);
+    Ok(!directory_number::find_writable(config, &*directory, user, attributes).await?.is_empty())
 }

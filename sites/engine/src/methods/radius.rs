@@ -166,7 +166,7 @@ impl RadiusMethod<'_> {
         challenge: Option<ExchangeId>,
         input: &str,
     ) -> Result<(), AppError> {
-        let (user, state, server, mut attempts, had_grace) = match challenge {
+        let (mut user, state, server, mut attempts, had_grace) = match challenge {
             Some(challenge) => {
                 let RadiusRound { user, response, server, attempts, has_grace, .. } =
                     self.wait_for_round(claim, challenge).await?;
@@ -181,6 +181,7 @@ impl RadiusMethod<'_> {
             has_grace = attempt
                 .attempts_left_message_for(RADIUS_REJECTED, LockoutSettings::DEFAULT, &claim.app.ports)
                 .is_err();
+            user = attempt.admit(user);
             attempts.push(attempt);
         }
         let request = RadiusRequest {

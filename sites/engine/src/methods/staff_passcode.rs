@@ -79,7 +79,7 @@ pub(crate) async fn verify(
     let ports = &claim.app.ports;
     let state = ports.current_state().await?;
     let attempt = claim.count_attempt(passcode.guessable_method(), &[passcode.expose()]).await?;
-    if !is_valid(claim, &state, passcode).await? {
+    if attempt.admit(claim.user).is_none() || !is_valid(claim, &state, passcode).await? {
         claim
             .record_failure(
                 &attempt,

@@ -62,7 +62,7 @@ impl DisputedNotice {
     }
 }
 
-/// Adds the link to the values of a notice, if the policy has links. Without a policy it is enough that any has them.
+/// Adds the link to the values of a notice. Without a policy it takes the address of the first one.
 pub(crate) fn add(
     ports: &Ports,
     policy: Option<&ManagementPolicy>,
@@ -84,7 +84,7 @@ fn build_url(
 ) -> Option<Zeroizing<String>> {
     let state = ports.consensus.local_state();
     let candidates = policy.map_or(state.config()?.policies.as_slice(), std::slice::from_ref);
-    let policy = candidates.iter().find(|policy| policy.safeguards.objection_link)?;
+    let policy = candidates.iter().find(|policy| policy.safeguards.has_objection_link())?;
     let url = link_url(ports, policy, OBJECTION_PATH);
     let mut notice = DisputedNotice { user: user.clone(), at: ports.now(), method_tags: None };
     notice.method_tags = methods.iter().map(|method| notice.method_tag(ports, method)).collect();

@@ -44,7 +44,7 @@ impl AcceptedPassword {
     ) -> Result<Self, AppError> {
         let Some(record) = record else { return Ok(Self::default()) };
         let subject = users::subject(&app.ports, &record.user)?;
-        let history_len = rules.policies().map(PasswordPolicy::history_len).max().unwrap_or_default();
+        let history_len = rules.history_len();
         let mut recent_hashes = Vec::new();
         for password in std::iter::once(new_password).chain(current_password).filter(|_| history_len > 0) {
             let password = password.clone();

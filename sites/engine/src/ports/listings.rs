@@ -52,6 +52,8 @@ pub(crate) struct Listing {
     pub(crate) objects: Vec<DistinguishedName>,
     /// In the order of their ids. Those who have not changed are shared with the listing before.
     pub(crate) accounts: Vec<Arc<ListedAccount>>,
+    /// The attributes with phone numbers that users may be able to write. One user stands for all.
+    pub(crate) writable: BTreeSet<UserAttribute>,
 }
 
 impl Listing {

@@ -2,7 +2,7 @@
 
 use crate::locale::{Message, MessageKey};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::Factor;
@@ -23,13 +23,12 @@ impl BlockedMethods {
         subject: KeyedHash,
         now: Timestamp,
     ) -> Self {
+        let rules = policy.safeguards.guess_rules();
+        let targets = [AttemptTarget::UnknownBrowsers(subject), AttemptTarget::Outside(subject)];
+        let lock_ends = targets.into_iter().filter_map(|target| state.locked_until(target, now));
         Self {
-            locked_until: state
-                .locked_until(AttemptTarget::UnknownBrowsers(subject), now)
-                .filter(|_| policy.safeguards.separate_counters),
-            turned_off: (policy.safeguards.max_failures.into_iter())
-                .flat_map(|max| state.disabled_methods(subject, AttemptOrigin::SelfService, max))
-                .collect(),
+            locked_until: lock_ends.max().filter(|_| rules.separate_counters),
+            turned_off: state.disabled_methods(subject, rules).collect(),
         }
     }
 

@@ -236,7 +236,7 @@ fn may_register_first_factor(
     };
     let may_register = match &facts.factors {
         FactorStatus::NeverHad => {
-            !settings.staff.first_factor_needs_passcode || user.standing.second_factors(config).is_empty()
+            !settings.staff.guards_first_factor() || user.standing.second_factors(config).is_empty()
         }
         FactorStatus::Lost => false,
         FactorStatus::Available(factors) => !factors.iter().any(is_stored),

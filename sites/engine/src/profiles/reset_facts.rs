@@ -7,6 +7,7 @@ use crate::methods::factor_status::{self, FactorStatus};
 use crate::methods::{self, FactorOwner, credentials};
 use crate::ports::Ports;
 use crate::ports::listings::ListedAccount;
+use crate::users::directory_number::NumberTrust;
 use crate::users::private_address::PrivateAddress;
 use crate::users::{DirectoryMatch, standing};
 use crate::{notify, users};
@@ -119,12 +120,14 @@ impl<'p> ResetFacts<'p> {
         state: &RealmState,
         rules: &ResetRules<'_>,
         account: &ListedAccount,
-        subject: KeyedHash,
+        numbers: &NumberTrust<'_>,
         needs_more: impl Fn(&AuthenticationMethods) -> bool,
     ) -> Self {
+        let subject = numbers.subject;
         let settings = &rules.config.general.factors;
         let has_credential_address = state.private_address(subject).is_some();
-        let reaches = |factor: &Factor| factor_status::reaches_listed_user(factor, settings, account);
+        let reaches =
+            |factor: &Factor| factor_status::reaches_listed_user(factor, settings, account, numbers);
         Self {
             subject,
             status: account.status,

@@ -63,9 +63,10 @@ impl<'c> ResetRules<'c> {
     }
 }
 
-/// Without inside networks, only the visitors of a DMZ node are outside.
+/// Without safe defaults and inside networks, only the visitors of a DMZ node are outside.
 pub(crate) fn has_outside_visitors(state: &RealmState, config: &RealmConfig) -> bool {
-    !config.general.inside_networks.is_empty()
+    state.level().has_safe_defaults()
+        || !config.general.inside_networks.is_empty()
         || state.instances().any(|node| node.is_active() && !node.role.holds_keys())
 }
 

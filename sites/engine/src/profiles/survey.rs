@@ -7,6 +7,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::ports::listings::{ListedAccount, Listing};
 use crate::users;
+use crate::users::directory_number::NumberTrust;
 use crate::users::listing::{self, Freshness};
 use crate::users::objects::ListedMemberships;
 use crate::users::standing::{PolicyDecision, StandingFacts, UserStanding};
@@ -153,6 +154,7 @@ impl<'c> UserSurvey<'c> {
                         state.claimed_groups(subject, now),
                         account.is_access_account,
                     );
+                    facts.excepting_policies = state.excepting_policies(subject);
                     for matched @ (listing, account, view) in &found {
                         facts.add(config, listing.connection.id, matched, view.of(account));
                     }
@@ -172,7 +174,9 @@ impl<'c> UserSurvey<'c> {
                         serving.as_ref().map_or(first, |(decision, _)| decision.matched);
                     let reset = serving.map(|(_, rules)| {
                         let needs_more = |step: &_| facts.needs_more(config, standing, step);
-                        let facts = ResetFacts::from_listing(&state, rules, account, subject, needs_more);
+                        let numbers =
+                            NumberTrust { ports, state: &state, subject, writable: &listing.writable };
+                        let facts = ResetFacts::from_listing(&state, rules, account, &numbers, needs_more);
                         SurveyedReset { rules, ability: rules.judge(&state, &facts), facts }
                     });
                     if let Some(memberships) = facts.memberships_in(listing.connection.id) {

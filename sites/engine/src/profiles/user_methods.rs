@@ -318,7 +318,7 @@ async fn issue_passcode(
         }
         _ if can_enrol => None,
         None if is_excluded => Some(
-            "This is a protected account, and its policy excludes those (exclude_protected). Set its password in the directory, or add one of its groups to that policy's exceptions (protected_groups).",
+            "This is a protected account, and self-service excludes those. Set its password in the directory, or add one of its groups to that policy's exceptions (protected_groups).",
         ),
         None if assessment.standing.is_unknown() && assessment.skip_reason().is_some() => Some(
             "This user's policy is delegated to policy administrators, and cannot serve them while a group of administrators is missing. Run passquorum status to see which.",

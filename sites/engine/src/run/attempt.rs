@@ -3,7 +3,7 @@
 use super::RunContext;
 use crate::attempt::{Claimant, CountedAttempt, UncountedAttempt, limits};
 use crate::error::AppError;
-use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod};
+use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod, NameKeys};
 
 /// Counts an attempt with the typed values, against the address and the user. A repetition of the same form, at any node, is the same
 /// attempt and reveals nothing new.
@@ -38,6 +38,12 @@ impl RunContext<'_> {
             origin: AttemptOrigin::SelfService,
             dialogue: self.progress.run,
             browser: self.browser,
+            location: self.location,
+            name: self
+                .progress
+                .name_key
+                .filter(|_| self.is_anonymous())
+                .map(|key| NameKeys { subject: key, counter: key }),
         }
     }
 

@@ -59,7 +59,8 @@ impl RunContext<'_> {
     }
 
     pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
-        Ok(self.allows_first_registration(self.location)?
+        // Also after the doubt has ended: the run has not shown the password again.
+        Ok((self.allows_first_registration(self.location)? && self.progress.password_doubted_until.is_none())
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
@@ -80,7 +81,13 @@ impl RunContext<'_> {
         // Only a passcode helps then, which the page says already.
         let is_disputed = ports.consensus.local_state().has_open_objection(self.subject(), ports.now());
         if !is_disputed && self.is_first_registration_refused().await? {
-            let (reason, advice) = if self.allows_first_registration(Location::Inside)? {
+            let doubted_until = self.progress.password_doubted_until;
+            let (reason, advice) = if let Some(until) = doubted_until
+                && self.allows_first_registration(self.location)?
+            {
+                let advice = MessageKey("registration-try-later").with("at", until);
+                (self.texts().text("registration-password-new"), self.texts().format(&advice))
+            } else if self.allows_first_registration(Location::Inside)? {
                 (self.texts().text("registration-inside-only"), self.texts().text("registration-try-inside"))
             } else {
                 (self.texts().text("registration-ended"), self.texts().text("registration-ask-passcode"))

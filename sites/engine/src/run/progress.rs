@@ -138,6 +138,12 @@ pub struct RunProgress {
     /// Set if the run asks for one method and a consent instead of its workflow's steps.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consent: Option<ConsentPurpose>,
+    /// The subject that the typed name would have without an account. The visitor sees its counters until they pass a proof.
+    #[serde(default, rename = "nk", skip_serializing_if = "Option::is_none")]
+    pub name_key: Option<KeyedHash>,
+    /// Until when the domain may accept a replaced password, if it could not tell whether this run's password is the current one.
+    #[serde(default, rename = "pd", skip_serializing_if = "Option::is_none")]
+    pub password_doubted_until: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -246,6 +252,8 @@ impl RunProgress {
             offline: None,
             link: None,
             consent: None,
+            name_key: None,
+            password_doubted_until: None,
             delivered: None,
         }
     }

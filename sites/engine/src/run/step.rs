@@ -6,6 +6,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::policy::workflow::MethodStrength;
+use passquorum_domain::types::time::Timestamp;
 
 /// The result of submitting a step.
 pub struct StepResult {
@@ -16,6 +17,8 @@ pub struct StepResult {
     pub strength: MethodStrength,
     /// The method that they have passed. None for the password, a passcode and a registration.
     pub method: Option<MethodId>,
+    /// Set if the step has passed with a password that may have been replaced.
+    pub password_doubted_until: Option<Timestamp>,
 }
 
 /// Where a run goes after a step.
@@ -45,7 +48,13 @@ pub enum StepCompletion {
 
 impl StepResult {
     fn new(next: NextStep) -> Self {
-        Self { next, ticket_used: false, strength: MethodStrength::Basic, method: None }
+        Self {
+            next,
+            ticket_used: false,
+            strength: MethodStrength::Basic,
+            method: None,
+            password_doubted_until: None,
+        }
     }
 
     pub fn passed() -> Self {

@@ -83,12 +83,14 @@ pub(crate) async fn submit(
         Ok(result) => result,
         Err(error) if locks_single_method(&context, &error) && !visitor.is_program() => {
             let mut problems = FieldErrors::default();
+            let shown =
+                context.claimant().shown_name(&app.ports).map_or(context.subject(), |name| name.subject);
             let is_ended_by_unlock = ["password", "current"].iter().any(|field| form.text(field).is_some())
                 && app
                     .ports
                     .consensus
                     .local_state()
-                    .locked_until(AttemptTarget::Password(context.subject()), app.ports.now())
+                    .locked_until(AttemptTarget::Password(shown), app.ports.now())
                     .is_some();
             let key =
                 if is_ended_by_unlock { MessageKey("password-locked") } else { MessageKey("method-locked") };
@@ -146,6 +148,7 @@ async fn apply_result(
     result: &StepResult,
 ) -> Result<RunProgress, AppError> {
     let mut progress = context.progress.with_method(result.strength, result.method.as_ref());
+    progress.password_doubted_until = progress.password_doubted_until.or(result.password_doubted_until);
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }

@@ -73,10 +73,10 @@ pub(super) async fn retry_delivery(
             PASSWORD_FIELD,
             attempt.attempts_left_message(text::WRONG_PASSWORD, context.policy()?, ports)?,
         ),
-        PasswordCheckOutcome::Correct if !delivered.may_match(ports, &password)? => {
+        PasswordCheckOutcome::Correct { .. } if !delivered.may_match(ports, &password)? => {
             problems.add(PASSWORD_FIELD, MessageKey("systems-other-password"))
         }
-        PasswordCheckOutcome::Correct => deliver(context, &password, SystemTries::can_retry).await?,
+        PasswordCheckOutcome::Correct { .. } => deliver(context, &password, SystemTries::can_retry).await?,
     }
     Ok(problems)
 }

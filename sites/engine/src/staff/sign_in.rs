@@ -31,7 +31,7 @@ use crate::locale::MessageKey;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::{DirectoryMatch, DirectoryMatches, roles};
-use crate::visitor::origin::VisitorOrigin;
+use crate::visitor::origin::{Intermediary, VisitorOrigin};
 use crate::visitor::session::{GroupHash, SignInMethod, SignInProof, StaffSession};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
@@ -73,7 +73,10 @@ pub async fn authorize(
         claims::remember(ports, config, &matches, groups).await?;
     }
     let hashes = claimed_groups.as_deref().map(|groups| GroupHash::for_groups(ports, groups)).transpose()?;
-    let proof = SignInProof { at: ports.now(), method, second_factor: None, passed: None, claimed: hashes };
+    let at = ports.now();
+    let is_excused = matches!((site, origin.via), (Site::Helpdesk, Some(Intermediary::Program(token)))
+        if ports.consensus.local_state().staff_allowance(at).is_some_and(|allowance| allowance.tokens.contains(&token)));
+    let proof = SignInProof { at, method, second_factor: None, passed: None, claimed: hashes, is_excused };
     let member = GroupMember { matches, claimed_groups };
     let note = format!("{}, {proof}", AuditNote::sign_in(&name, origin));
     let (staff, lacks_factor) = build_session(ports, config, site, &member, proof.clone(), &note).await?;
@@ -231,6 +234,7 @@ fn counter_key(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHas
 /// A visitor who signs in as this user. `dialogue` is the random id of the sign-in.
 fn sign_in_claimant(
     ports: &Ports,
+    config: &RealmConfig,
     visitor: &Visitor,
     site: Site,
     dialogue: Uuid,
@@ -239,7 +243,16 @@ fn sign_in_claimant(
 ) -> Result<Claimant, VaultError> {
     let counter = counter_key(ports, site, subject)?;
     let browser = visitor.unique_browser();
-    Ok(Claimant { subject, counter, policy, origin: AttemptOrigin::SignIn, dialogue, browser })
+    Ok(Claimant {
+        subject,
+        counter,
+        policy,
+        origin: AttemptOrigin::SignIn,
+        dialogue,
+        browser,
+        location: visitor.location(ports, config),
+        name: None,
+    })
 }
 
 /// The keys of a user's counters at both sites.

@@ -94,7 +94,7 @@ pub async fn list_notices(
     connection: &DomainConnection,
 ) -> Vec<Finding> {
     let mut notices = Vec::new();
-    if !config.general.attempts.one_password_counter || !connection.has_users() {
+    if !config.general.attempts.limits_passwords() || !connection.has_users() {
         return notices;
     }
     let Ok(directory) = ports.directories.open(connection.id).await else { return notices };

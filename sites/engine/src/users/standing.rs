@@ -17,7 +17,7 @@ use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMembership
 use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, ProofRequirement};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::Site;
-use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 
 /// What sets a user apart from ordinary users. Several of these may hold.
 #[derive(Debug, Clone, Copy)]
@@ -66,7 +66,7 @@ impl UserStanding {
 
     /// Whether an administrator's passcode works only at this user's sign-in as staff.
     pub(crate) fn passcode_needs_password(self, config: &RealmConfig) -> bool {
-        self.needs_second_factor && config.general.factors.staff.passcode_needs_password
+        self.needs_second_factor && config.general.factors.staff.limits_passcodes()
     }
 
     /// The factors of which this user's sign-in needs one.
@@ -214,6 +214,8 @@ pub(crate) struct StandingFacts<'m, M> {
     by_connection: Vec<(ConnectionId, &'m M, ScopeMemberships)>,
     claimed_groups: &'m [RoleScope],
     is_access_account: bool,
+    /// The policies that have served this user since before the upgrade, protected or not.
+    pub(crate) excepting_policies: Vec<PolicyId>,
     foreign: ForeignStanding,
 }
 
@@ -223,6 +225,7 @@ async fn read_facts<'m>(
 ) -> Result<StandingFacts<'m, DirectoryMatch>, DirectoryError> {
     let mut facts =
         StandingFacts::new(&matches.first, &matches.claimed_groups, matches.is_access_account(config));
+    facts.excepting_policies.clone_from(&matches.excepting_policies);
     for matched in matches.iter() {
         let connection = matched.record.user.connection;
         let (groups, ous) = objects::configured_names(config, connection);
@@ -243,6 +246,7 @@ impl<'m, M> StandingFacts<'m, M> {
             by_connection: Vec::new(),
             claimed_groups,
             is_access_account,
+            excepting_policies: Vec::new(),
             foreign: ForeignStanding::default(),
         }
     }
@@ -331,7 +335,8 @@ impl<'m, M> StandingFacts<'m, M> {
             let safeguards = &policy.safeguards;
             if let ScopeDecision::Allowed(part) = &decision.scope
                 && standing.is_protected
-                && safeguards.exclude_protected
+                && safeguards.excludes_protected()
+                && !self.excepting_policies.contains(&policy.id)
                 && !safeguards.protected_groups.iter().any(|group| self.is_proven_member(group))
             {
                 decision.scope = ScopeDecision::Protected(part.clone());

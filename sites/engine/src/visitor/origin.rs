@@ -1,5 +1,6 @@
 //! Where a visitor comes from.
 
+use passquorum_domain::config::GeneralSettings;
 use passquorum_domain::types::ids::{ApiTokenId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -29,6 +30,19 @@ impl fmt::Display for Intermediary {
         match self {
             Self::Node(node) => write!(f, "node {node}"),
             Self::Program(token) => write!(f, "API token {token}"),
+        }
+    }
+}
+
+impl VisitorOrigin {
+    /// The address that a DMZ node reports does not count, since that node is not trusted. Without safe defaults, every program is
+    /// inside, and so is every address while no company network is listed.
+    pub fn is_inside(self, general: &GeneralSettings, has_safe_defaults: bool) -> bool {
+        let counts_all = !has_safe_defaults && general.inside_networks.is_empty();
+        match self.via {
+            Some(Intermediary::Node(_)) => false,
+            Some(Intermediary::Program(_)) if !has_safe_defaults => true,
+            _ => self.address != UNKNOWN_ADDRESS && (counts_all || general.is_inside(self.address)),
         }
     }
 }

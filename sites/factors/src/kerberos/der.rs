@@ -1,4 +1,4 @@
-//! Reads the few DER values of a Kerberos request. It does not recurse and never allocates by a length from its input.
+//! Reads and writes the few DER values of Kerberos messages. The reader does not recurse and never allocates by a length from its input.
 
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -80,4 +80,29 @@ impl<'a> DerFields<'a> {
         let seconds = utc::parse_generalized(str::from_utf8(digits).ok()?)?;
         u64::try_from(seconds * 1_000).ok().map(Timestamp)
     }
+}
+
+pub(super) fn encode_value(tag: u8, content: &[u8]) -> Vec<u8> {
+    let [.., high, low] = content.len().to_be_bytes();
+    let length = match content.len() {
+        0..0x80 => vec![low],
+        0x80..0x100 => vec![0x81, low],
+        _ => vec![0x82, high, low],
+    };
+    [&[tag], length.as_slice(), content].concat()
+}
+
+pub(super) fn encode_fields<const N: usize>(fields: [(u8, Vec<u8>); N]) -> Vec<u8> {
+    encode_value(
+        SEQUENCE,
+        &fields.map(|(number, content)| encode_value(CONTEXT_CLASS | number, &content)).concat(),
+    )
+}
+
+pub(super) fn encode_text(text: &str) -> Vec<u8> {
+    encode_value(GENERAL_STRING, text.as_bytes())
+}
+
+pub(super) fn encode_time(time: &str) -> Vec<u8> {
+    encode_value(GENERALIZED_TIME, time.as_bytes())
 }

@@ -1,8 +1,8 @@
 //! Makes the requests that a domain and a browser would make, for tests.
 
 use super::der::{
-    APPLICATION_CLASS, BIT_STRING, CONTEXT_CLASS, GENERAL_STRING, GENERALIZED_TIME, INTEGER, OCTET_STRING,
-    OID, SEQUENCE,
+    APPLICATION_CLASS, BIT_STRING, CONTEXT_CLASS, INTEGER, OCTET_STRING, OID, SEQUENCE, encode_fields,
+    encode_text, encode_time, encode_value,
 };
 use super::pac::{
     DOMAIN_ID_OFFSET, FIXED_PART_LEN, IF_RELEVANT, KDC_SIGNATURE, KEY_USAGE_SIGNATURE, LOGON_INFO,
@@ -145,27 +145,6 @@ fn build_pac(rid: u32, key: &[u8]) -> Option<Vec<u8>> {
     pac.get_mut(60..72)?.copy_from_slice(&signature);
     pac.get_mut(76..88)?.fill(7);
     Some(pac)
-}
-
-fn encode_time(time: &str) -> Vec<u8> {
-    encode_value(GENERALIZED_TIME, time.as_bytes())
-}
-
-fn encode_value(tag: u8, content: &[u8]) -> Vec<u8> {
-    let [.., high, low] = content.len().to_be_bytes();
-    let length = if content.len() < 0x80 { vec![low] } else { vec![0x82, high, low] };
-    [&[tag], length.as_slice(), content].concat()
-}
-
-fn encode_fields<const N: usize>(fields: [(u8, Vec<u8>); N]) -> Vec<u8> {
-    encode_value(
-        SEQUENCE,
-        &fields.map(|(number, content)| encode_value(CONTEXT_CLASS | number, &content)).concat(),
-    )
-}
-
-fn encode_text(text: &str) -> Vec<u8> {
-    encode_value(GENERAL_STRING, text.as_bytes())
 }
 
 fn encode_name(name: &str) -> Vec<u8> {

@@ -122,7 +122,7 @@ fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
         step = step.with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
     }
     let staff = &config.general.factors.staff;
-    if !staff.first_factor_needs_passcode || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
+    if !staff.guards_first_factor() || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
         return step;
     }
     step.text.push_str(" Each of them needs a temporary access code from you for the first sign-in.");

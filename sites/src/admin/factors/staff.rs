@@ -9,8 +9,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffSignIn};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    BULK_APPROVAL, EMERGENCY_GROUPS, FIRST_FACTOR, KERBEROS_SIGN_IN, REAUTH_INTERVAL, SECOND_FACTOR_ROLES,
-    SECOND_FACTORS, SIGN_IN_METHODS, STAFF_ISSUERS, STAFF_LIMITS,
+    BULK_APPROVAL, EMERGENCY_GROUPS, KERBEROS_SIGN_IN, REAUTH_INTERVAL, SECOND_FACTOR_ROLES, SECOND_FACTORS,
+    SIGN_IN_METHODS, STAFF_ISSUERS, STAFF_LIMITS,
 };
 
 const FIELD_PREFIX: &str = "staff";
@@ -51,7 +51,7 @@ impl FactorSettingsForm for StaffSignInForm {
             FormSection::new(
                 SECOND_FACTOR_ROLES.label,
                 SECOND_FACTOR_ROLES.hint,
-                setting_inputs::inputs(FIELD_PREFIX, &[SECOND_FACTOR_ROLES, FIRST_FACTOR], staff),
+                setting_inputs::inputs(FIELD_PREFIX, &[SECOND_FACTOR_ROLES], staff),
             ),
             FormSection::new(
                 "Second factors",
@@ -89,12 +89,8 @@ impl FactorSettingsForm for StaffSignInForm {
             ..setting_inputs::read(
                 fields,
                 FIELD_PREFIX,
-                &[
-                    SIGN_IN_METHODS,
-                    STAFF_LIMITS,
-                    &[SECOND_FACTOR_ROLES, FIRST_FACTOR, REAUTH_INTERVAL, BULK_APPROVAL],
-                ]
-                .concat(),
+                &[SIGN_IN_METHODS, STAFF_LIMITS, &[SECOND_FACTOR_ROLES, REAUTH_INTERVAL, BULK_APPROVAL]]
+                    .concat(),
                 current,
             )
         };

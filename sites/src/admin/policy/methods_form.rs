@@ -107,7 +107,7 @@ fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     if !overriding.is_empty() {
         note = format!("{note} These workflows override the list: {}.", overriding.join(", "));
     }
-    if !default_policy::has_passkeys(&context.factors) {
+    if !context.factors.has_passkeys() {
         note.push_str(
             " Passkeys need a host name for the sites; enter their address on the Strong methods page.",
         );

@@ -8,6 +8,7 @@ use super::forms::{
 };
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::FormReader;
+use crate::admin::form::setting_inputs;
 use crate::admin::form::{page_wording, preset};
 use crate::admin::general::UNKNOWN_ZONE;
 use passquorum_domain::config::{
@@ -15,14 +16,15 @@ use passquorum_domain::config::{
 };
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::{Directory, UserLookup, random_uuid};
 use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
-use passquorum_sites_engine::configuration::safeguards::{NO_QUESTIONS, PlanContext, SafeguardPlan};
 use passquorum_sites_engine::configuration::service_checks;
+use passquorum_sites_engine::configuration::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::ports::Ports;
@@ -44,11 +46,10 @@ pub(super) async fn read_step(
                 fields.add_problem(ZONE_FIELD, UNKNOWN_ZONE);
             }
             let daily_tasks = daily_tasks.unwrap_or(config.general.daily_tasks);
-            Some(ConfigChange::SetGeneral(GeneralSettings {
-                organisation,
-                daily_tasks,
-                ..config.general.clone()
-            }))
+            // Only a visitor from outside is asked.
+            let asked = if fields.raw("general.inside_networks").is_empty() { &[] } else { NETWORK_SETTINGS };
+            let general = setting_inputs::read(fields, "general", asked, &config.general);
+            Some(ConfigChange::SetGeneral(GeneralSettings { organisation, daily_tasks, ..general }))
         }
         (SetupStep::Domain, _) => Some(read_domain(ports, config, fields).await?),
         (SetupStep::Users, Some(connection)) => Some(read_users(ports, config, connection.id, fields).await?),
@@ -143,9 +144,7 @@ async fn read_users(
             if let Some(current) = current {
                 (policy.id, policy.name) = (current.id, current.name.clone());
             }
-            if let Some(preset) = preset {
-                preset.apply(&mut policy, default_policy::has_passkeys(&factors));
-            }
+            preset.unwrap_or(PolicyPreset::Standard).set_up(&mut policy, factors.has_passkeys());
             policy
         }
     };
@@ -196,12 +195,6 @@ async fn read_administrators(
             }
         }
     }
-    // This browser registers the first administrator's factor, and security questions were the administrator's choice.
-    let context = PlanContext { now: ports.now(), keeps_administrator: true };
-    next = SafeguardPlan::new(&next, context, |safeguard| {
-        safeguard.is_default() && safeguard.name != NO_QUESTIONS
-    })
-    .next;
     next.general.languages.offered = Locales::built_in().known_languages();
     Ok(Some(ConfigChange::Replace(Box::new(next))))
 }

@@ -5,13 +5,17 @@ use crate::admin::directory::connection_form::{self, CA_CERTS_FIELD, CA_FILE_FIE
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection, LookupKind};
 use crate::admin::form::preset::closest_preset;
+use crate::admin::form::setting_inputs;
 use crate::admin::general::zone_input;
+use passquorum_domain::config::GeneralSettings;
 use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::ObjectKind;
+use passquorum_sites_engine::configuration::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::visitor::Visitor;
 
 pub(super) const ORGANISATION_FIELD: &str = "general.organisation";
 pub(super) const ZONE_FIELD: &str = "zone";
@@ -145,6 +149,24 @@ fn preset_input(selected: PolicyPreset) -> EditInput {
     ];
     let hint = "A method is how users prove who they are: an authenticator app, a passkey (fingerprint, face or PIN on their device) or a recovery code (from a printed list). From home, the first choice needs a passkey or two other methods. The second choice needs that everywhere, and a mail server.";
     EditInput::choice("preset", "What a password reset needs", hint, &selected.to_string(), &options)
+}
+
+/// For a visitor who is outside, as their users probably are too.
+pub(super) fn networks_section(general: &GeneralSettings, visitor: &Visitor) -> FormSection {
+    let address = visitor.source();
+    let cause = if visitor.is_behind_proxy() {
+        format!(
+            "You come through the proxy {address}, which is not in site.trusted_proxies of this node, so you count as outside."
+        )
+    } else {
+        format!("Your address {address} counts as outside.")
+    };
+    let note = format!("Users register with their password only on the company network. {cause}");
+    FormSection::new(
+        "Your company network",
+        note,
+        setting_inputs::inputs("general", NETWORK_SETTINGS, general),
+    )
 }
 
 fn rights_section(account: &str, kind: DirectoryKind, reach: &str) -> FormSection {

@@ -24,7 +24,7 @@ fn body() -> Value {
         }],
         "issuers": [{
             "name": "company", "label": "Company", "url": "https://id.corp.example/realm", "client": "passquorum",
-            "secret": SECRETS[2], "claim": "email", "attribute": "mail",
+            "secret": SECRETS[2], "claim": "email", "attribute": "mail", "assurance_values": ["mfa"],
         }],
     })
 }

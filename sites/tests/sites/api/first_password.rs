@@ -25,6 +25,6 @@ async fn a_repeated_request_sends_one_link_and_refusals_name_their_cause() {
     assert_eq!(send("EXAMPLE\\alice", "alice@home.example").await.json(), first);
     let corrected = send("alice", "other@home.example").await.problem(409, "PQ-TICKET-USED");
     assert_eq!(corrected["conflict"], "key-used");
-    let [email] = letters(&api.world).try_into().unwrap();
+    let [email, _notice] = letters(&api.world).try_into().unwrap();
     assert!(email.text.contains("Ihr Benutzername ist alice"), "{}", email.text);
 }

@@ -7,6 +7,7 @@ mod second_factor;
 mod tickets;
 
 use super::{Answer, Api};
+use crate::browser::STEP;
 use crate::browser::{ANSWERS, Browser, register, start};
 use crate::fakes::{CONNECTION, Controller, World, policy};
 use crate::helpdesk_tasks::workflow::asking_first;
@@ -58,7 +59,7 @@ impl HelpdeskClient {
     async fn post(&self, what: &str, key: &str, body: Value) -> Answer {
         let mut request = Request::post(format!("/api/v1/helpdesk/{what}"))
             .header("authorization", &self.token)
-            .extension(PeerAddress([192, 0, 2, 7].into()));
+            .extension(PeerAddress([10, 0, 2, 7].into()));
         if !key.is_empty() {
             request = request.header("idempotency-key", key);
         }
@@ -197,8 +198,8 @@ async fn tasks_are_refused_for_unverified_callers() {
     assert_eq!(locked.retry_after.as_deref(), Some("900"));
     assert_eq!(helpdesk.find("alice").await.turn()["caller"], json!({ "state": "locked" }));
     let mut alice = Browser::new(helpdesk.world().node("n1"));
-    let page = start(&mut alice, "forgot-password", "alice").await;
-    assert!(page.html.contains("PQ-LOCKED"), "the lock is the person's: {}", page.html);
+    start(&mut alice, "forgot-password", "alice").await;
+    assert_eq!(alice.post(STEP, &ANSWERS).await.status, 422, "the lock is the person's");
 }
 
 #[tokio::test]

@@ -67,6 +67,11 @@ async fn a_client_behind_a_proxy_on_this_host_is_not_this_host() {
     let mut word = from("192.0.2.1");
     word.headers_mut().insert("x-forwarded-for", "127.0.0.1".parse().unwrap());
     api.send(word).await.problem(401, "PQ-UNAUTHENTICATED");
+    for header in ["x-forwarded-for", "via"] {
+        let mut unlisted = from("127.0.0.1");
+        unlisted.headers_mut().insert(header, "203.0.113.9".parse().unwrap());
+        api.send(unlisted).await.problem(401, "PQ-UNAUTHENTICATED");
+    }
     let mut claimed = from("203.0.113.9");
     claimed.headers_mut().insert("x-forwarded-for", "127.0.0.1".parse().unwrap());
     api.send(claimed).await.problem(401, "PQ-UNAUTHENTICATED");

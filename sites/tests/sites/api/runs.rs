@@ -35,7 +35,7 @@ impl Program {
     pub(super) fn of(world: World) -> Self {
         let api = Api { router: world.node("n1"), consensus: world.consensus.clone(), world };
         let token = api.token(7, "portal", &[ApiScope::Workflows], None);
-        Self { api, token, peer: PeerAddress([192, 0, 2, 7].into()), person: None, run: Value::Null }
+        Self { api, token, peer: PeerAddress([10, 0, 2, 7].into()), person: None, run: Value::Null }
     }
 
     fn world(&self) -> &World {
@@ -146,8 +146,8 @@ async fn wrong_answers_are_counted_with_those_at_the_site_and_lock_there_too() {
     let refused = portal.take(&ANSWERS).await;
     assert_eq!(refused.retry_after.as_deref(), Some("900"));
     assert!(refused.problem(429, "PQ-LOCKED")["detail"].as_str().unwrap().contains("15 minutes"));
-    let page = start(&mut browser, "unlock-account", "alice").await;
-    assert!(page.html.contains("PQ-LOCKED"));
+    start(&mut browser, "unlock-account", "alice").await;
+    assert!(browser.post(STEP, &ANSWERS).await.is_locked());
     let state = portal.world().consensus.state();
     assert!(state.audit().any(|record| record.event == AuditEvent::AttemptFailed));
     portal.world().clock.forward(Span::minutes(15));
@@ -266,7 +266,7 @@ async fn attempts_count_for_the_source_by_way_of_the_program() {
     let state = portal.world().consensus.state();
     let open = |detail| portal.world().vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap();
     let mut notes = state.audit().filter_map(|record| record.detail.as_ref()).map(open);
-    let way = b"192.0.2.7 by way of API token 00000000";
+    let way = b"10.0.2.7 by way of API token 00000000";
     assert!(notes.any(|note| note.windows(way.len()).any(|part| part == way)));
 }
 

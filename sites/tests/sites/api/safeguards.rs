@@ -34,7 +34,7 @@ async fn dry_runs_and_refused_requests_change_nothing() {
     assert_eq!(api.call("POST", PATH, &[], r#"{"base": 999}"#).await.status, 412);
     api.world.directory.edit("root", |user| user.record.status.must_change_password = true);
     api.turn_on_safeguards(json!({ "administrator": "root" })).await.problem(400, "PQ-BAD-INPUT");
-    assert!(api.staff_settings().is_default());
+    assert!(api.staff_settings().second_factor_roles.is_empty());
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 use super::{Answer, Api};
 use crate::fakes::{POLICY, policy};
 use passquorum_domain::config::ConfigChange;
+use passquorum_domain::config::written::write_change;
 use passquorum_domain::directory::DistinguishedName;
 use serde_json::{Value, json};
 
@@ -13,7 +14,7 @@ impl Api {
 
     async fn change(&self, change: &ConfigChange) -> Answer {
         let base = self.consensus.state().config().unwrap().revision;
-        let body = json!({ "base": base, "change": change }).to_string();
+        let body = json!({ "base": base, "change": write_change(change) }).to_string();
         self.call("POST", "/api/v1/config/changes", &[], body).await
     }
 }
@@ -38,7 +39,7 @@ async fn a_name_that_no_object_can_have_is_refused_and_one_that_is_stored_stays(
     let changed = api.change(&denying(&[bad, "OU=Guests,DC=example,DC=com"])).await;
     assert_eq!(changed.status, 200, "{}", String::from_utf8_lossy(&changed.body));
     let warnings = changed.json()["warnings"].as_array().unwrap().clone();
-    assert!(warnings[0].as_str().unwrap().contains(bad), "{warnings:?}");
+    assert!(warnings.iter().any(|warning| warning.as_str().unwrap().contains(bad)), "{warnings:?}");
 }
 
 #[tokio::test]

@@ -25,7 +25,6 @@ use passquorum_domain::projections::points::desired_points;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites::{DailyTasks, PeerAddress};
-use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
 use passquorum_sites_engine::configuration::setup::SETUP_PATH;
 use passquorum_sites_engine::configuration::tracking;
 use std::collections::BTreeMap;
@@ -34,7 +33,6 @@ use uuid::Uuid;
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const FINANCE: &str = "CN=Finance,DC=example,DC=com";
-const NO_MAILBOX: &str = "CN=No Mailbox,DC=example,DC=com";
 const TOKEN_HOLDERS: &str = "CN=Token Holders,DC=example,DC=com";
 const OFFICE: [u8; 4] = [10, 1, 2, 3];
 const HOME: [u8; 4] = [203, 0, 113, 9];
@@ -178,11 +176,7 @@ impl Company {
             user.record.dn = dn(&format!("CN={name},OU=Users,DC=example,DC=com"));
             user.record.upn = Some(format!("{name}@example.com"));
             user.record.email = employee.has_mailbox.then(|| format!("{name}@corp.example"));
-            let groups = [
-                Some(group),
-                (!employee.has_mailbox).then(|| dn(NO_MAILBOX)),
-                employee.has_token.then(|| dn(TOKEN_HOLDERS)),
-            ];
+            let groups = [Some(group), employee.has_token.then(|| dn(TOKEN_HOLDERS))];
             user.groups = groups.into_iter().flatten().filter(|_| employee.has_joined).collect();
         });
     }
@@ -199,32 +193,24 @@ impl Company {
         self.world.directory.edit(&employee.account, |user| user.record.status.disabled = is_disabled);
     }
 
-    /// Turns on all recommended safeguards, and adds the policies that the rollout guide advises. They serve only the employees.
+    /// Adds the policy that the rollout guide advises for existing MFA. The policies serve only the employees.
     pub(super) fn follow_rollout_guide(&self, has_tokens: bool) {
         let world = &self.world;
         for account in ["alice", "root"] {
             world.directory.edit(account, |user| user.groups.retain(|group| *group != dn(STAFF)));
         }
         world.directory.edit("bob", |user| {
-            user.groups = [STAFF, NO_MAILBOX, TOKEN_HOLDERS].map(dn).into();
+            user.groups = [STAFF, TOKEN_HOLDERS].map(dn).into();
             user.record.status.disabled = true;
         });
         if has_tokens {
             services::play(world);
-        }
-        let context = PlanContext { now: world.clock.now(), keeps_administrator: false };
-        configure(world, |config| {
-            *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
-            config.general.factors.staff = Default::default();
-            let mut no_mailbox = copy_policy(&config.policies[0], "No mailbox", NO_MAILBOX);
-            no_mailbox.safeguards.require_notification = false;
-            if has_tokens {
+            configure(world, |config| {
                 let mut holders = copy_policy(&config.policies[0], "Token holders", TOKEN_HOLDERS);
                 holders.methods.as_mut().unwrap().offered.push(ListedMethod::Factor(Factor::Radius));
                 config.policies.insert(0, holders);
-            }
-            config.policies.insert(0, no_mailbox);
-        });
+            });
+        }
     }
 
     /// Its users need a passkey or two methods in the office too.

@@ -1,4 +1,4 @@
-//! A first year with reluctant employees, under the recommended safeguards: how many reset alone, and how many call.
+//! A first year with reluctant employees, under the default safeguards: how many reset alone, and how many call.
 
 mod staff;
 mod totals;

@@ -94,16 +94,12 @@ async fn all_are_offered_everything_until_a_first_proof_and_then_only_what_they_
 #[tokio::test]
 async fn a_right_answer_of_one_method_forgives_no_guess_at_another() {
     let world = world(AuthenticationMethods { needs: TWO, ..all() }).await;
-    add_codes(&mut alice(&world).await).await;
+    add_app(&world, &mut alice(&world).await, 0).await;
     for left in [4, 3, 2] {
         let (mut browser, _) = by_questions(&world, "alice").await;
-        let page = by(&mut browser, RECOVERY, &[("code", "00000-00000-00000")]).await;
+        let page = by(&mut browser, APP, &[("code", "000000")]).await;
         assert!(page.html.contains(&format!("You have {left} attempts left.")), "{}", page.html);
     }
-    let page = by(&mut forgot(&world, "alice").await.0, PASSKEY, &[("passkey", "{}")]).await;
-    assert!(page.html.contains("You have 1 attempt left."), "{}", page.html);
-    let page = by(&mut forgot(&world, "alice").await.0, APP, &[("code", "000000")]).await;
-    assert!(page.html.contains("PQ-LOCKED"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -83,11 +83,17 @@ pub(crate) struct FakeHost {
     pub(crate) listing_delay: Mutex<Option<std::time::Duration>>,
 }
 
+/// Long ago, so that a password without a date is no new one.
+fn last_change(user: &FakeUser) -> ((String, String), String) {
+    ((user.record.account.clone(), "whenChanged".to_owned()), "20200101000000.0Z".to_owned())
+}
+
 impl FakeHost {
     pub(crate) fn of(users: impl IntoIterator<Item = FakeUser>) -> FakeDirectory {
         let mut domain: MemoryDomain = MemoryDomain::new(MemoryPolicy {
             history: 24,
-            lockout_window: Span::minutes(30),
+            // A test of the limit on wrong passwords adds a lockout.
+            lockout_threshold: 1000,
             is_lenient: true,
             ..MemoryPolicy::default()
         });
@@ -97,6 +103,7 @@ impl FakeHost {
         for user in users {
             let sid = format!("S-1-5-21-1-2-3-{}", user.record.user.guid.0[0]);
             details.insert((user.record.account.clone(), "objectSid".to_owned()), sid);
+            details.extend([last_change(&user)]);
             domain.put_user(user);
         }
         MemoryDirectory(Self {
@@ -179,6 +186,7 @@ impl FakeHost {
     }
 
     pub(crate) fn add(&self, user: FakeUser) {
+        lock(&self.details).extend([last_change(&user)]);
         self.domain().put_user(user);
     }
 

@@ -3,7 +3,6 @@
 use super::*;
 use crate::fakes::{CONNECTION, config};
 use crate::plans;
-use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::directory::{DomainLockout, LockoutPolicy, LoginName};
 use passquorum_sites_engine::users::{self, UserMatch};
 
@@ -43,9 +42,7 @@ async fn only_the_name_page_takes_the_one_enabled_and_served_namesake() {
 async fn a_pso_limits_attempts_only_if_it_reaches_a_served_user_or_staff() {
     for (assigned, expected) in [("olga", 3), ("bob", 1), ("hilda", 1)] {
         let world = World::new();
-        let mut general = config().general;
-        general.attempts = AttemptSettings::RECOMMENDED;
-        world.consensus.configure(ConfigChange::SetGeneral(general));
+        world.directory.add_lockout(DomainLockout::new(5, Some(Span::minutes(30))).into());
         world.directory.add_lockout(LockoutPolicy {
             pso: Some("CN=Strict".to_owned()),
             lockout: DomainLockout::new(2, Some(Span::days(1))),

@@ -43,6 +43,7 @@ async fn enter(world: &World, passcode: &str) -> Page {
 #[tokio::test]
 async fn a_delayed_passcode_works_only_after_the_delay() {
     let world = realm();
+    enable_email(&world, Default::default());
     edit_policy(&world, |policy| policy.safeguards.passcode_delay = Some(Span::hours(2)));
     let (page, passcode) = assign(&mut hilda(&world).await, "1").await;
     assert!(page.html.contains("Assigned, valid from"), "{}", page.html);

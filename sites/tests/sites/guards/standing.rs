@@ -56,6 +56,7 @@ async fn claim(world: &World, site: Site, name: &str) -> bool {
 async fn operators_cannot_reset_a_protected_account() {
     let world = realm();
     world.directory.edit("alice", |user| user.is_protected = true);
+    edit_policy(&world, |policy| policy.safeguards.protected_groups = vec![group("Staff")]);
     assert_contains(&reset_as_operator(&world).await, "This is a protected account");
     assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
     assert_eq!(explain(&world, "alice").await["standing"]["protected"], true);

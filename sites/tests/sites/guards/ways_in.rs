@@ -10,6 +10,7 @@
 
 mod attacker;
 mod configuration;
+mod fewest_words;
 mod oracle;
 mod scenario;
 mod situation;
@@ -129,7 +130,7 @@ fn each_tactic_gets_only_as_far_as_the_rules_allow() {
         (Tactic::Manager(6), Standard, Ordinary, vec![InsideAccess], false),
         (Tactic::Manager(7), Standard, Ordinary, vec![InsideAccess], true),
         (Tactic::Manager(7), Standard, Ordinary, vec![], false),
-        (Tactic::TextMessages, Standard, Ordinary, vec![Password, InsideAccess], true),
+        (Tactic::TextMessages, Standard, Ordinary, vec![Password, InsideAccess], false),
         (Tactic::TextMessages, Strict, Ordinary, vec![Password, InsideAccess], false),
         (Tactic::TextMessages, Standard, Administrator, vec![Password, InsideAccess], false),
         (Tactic::CustomWorkflows, Standard, Ordinary, vec![Password], false),

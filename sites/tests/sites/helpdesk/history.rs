@@ -55,7 +55,7 @@ async fn a_password_that_the_directory_could_not_check_has_that_cause() {
         let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
         assert_eq!(page.html.contains("PQ-UNKNOWN-OUTCOME"), ad_code.is_none(), "{}", page.html);
         let page = alice(&mut operator).await;
-        assert_eq!(sentences(&page), ["Password (directory fault): 1 of 5 attempts used"], "{reason}");
+        assert_eq!(sentences(&page), ["Password (directory fault): 4 attempts left"], "{reason}");
     }
 }
 
@@ -87,21 +87,19 @@ async fn each_thing_that_happened_is_one_sentence() {
         "EXAMPLE\\hilda tried to set a new password, but it failed",
         "EXAMPLE\\hilda unlocked self-service",
         "Security questions (incorrect): Locked after too many attempts",
-        "Security questions (incorrect): 4 of 5 attempts used",
-        "Security questions (incorrect): 3 of 5 attempts used",
-        "Security questions (incorrect): 2 of 5 attempts used",
-        "Security questions (incorrect): 1 of 5 attempts used",
+        "Security questions (incorrect): 1 attempt left",
+        "Security questions (incorrect): 2 attempts left",
+        "Security questions (incorrect): 3 attempts left",
+        "Security questions (incorrect): 4 attempts left",
         "EXAMPLE\\alice saved security questions",
         "Identity verified",
     ];
     assert_eq!(sentences(&page), expected);
     assert!(page.html.contains("<code>PQ-DIRECTORY-REFUSED</code>"), "{}", page.html);
 
-    // The threshold of that time is not known after a change of the configuration.
     crate::personal_data::show(&world, PersonalData::Hidden);
     let page = alice(&mut browser).await;
     assert_eq!(sentences(&page)[0], "H**** H*** set a new password");
-    assert_eq!(sentences(&page)[4], "Security questions (incorrect): 1 attempt left");
     assert!(!page.html.contains("Hilda"), "{}", page.html);
 
     for (language, locked) in

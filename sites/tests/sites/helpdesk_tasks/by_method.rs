@@ -118,7 +118,7 @@ pub(crate) async fn is_verified(browser: &mut Browser, account: &str) -> bool {
 }
 
 fn failures(world: &World) -> u32 {
-    let target = AttemptTarget::User(subject(world, "alice"));
+    let target = AttemptTarget::UnknownBrowsers(subject(world, "alice"));
     world.consensus.state().counter(target).map_or(0, |counter| counter.failures)
 }
 

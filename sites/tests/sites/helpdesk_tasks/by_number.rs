@@ -193,6 +193,7 @@ async fn a_declined_call_warns_approvers() {
 #[tokio::test]
 async fn the_caller_reads_a_start_at_which_the_passcode_works() {
     let (world, key) = realm().await;
+    enable_email(&world, Default::default());
     edit_policy(&world, |policy| policy.safeguards.passcode_delay = Some(Span::hours(1)));
     let mut operator = hilda(&world).await;
     let (number, _) = create_number(&world, &mut operator).await;

@@ -49,7 +49,7 @@ async fn an_operator_who_sees_an_answer_is_in_the_audit_before_and_says_once_whe
     let last = state.audit().next_back().unwrap();
     assert_eq!(last.event, AuditEvent::AnswersShown { answers: 1 });
     assert!(matches!(last.actor, Actor::Helpdesk(_)));
-    let counter = AttemptTarget::User(last.subject.unwrap());
+    let counter = AttemptTarget::UnknownBrowsers(last.subject.unwrap());
     assert_eq!(state.counter(counter).unwrap().failures, 1, "it counts until the caller is verified");
 
     browser.node = world.node("n2");

@@ -62,13 +62,10 @@ async fn assign_passcode(world: &World, once: &str) -> String {
 }
 
 #[tokio::test]
-async fn only_the_user_gets_a_link_and_only_by_policy() {
-    for is_on in [false, true] {
-        let world = realm(all());
-        edit_policy(&world, |policy| policy.safeguards.objection_link = is_on);
-        add_app(&world, "alice").await;
-        assert_eq!((letters(&world).len(), links(&world).len()), (2, usize::from(is_on)));
-    }
+async fn only_the_user_gets_a_link() {
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    assert_eq!((letters(&world).len(), links(&world).len()), (2, 1));
 }
 
 #[tokio::test]

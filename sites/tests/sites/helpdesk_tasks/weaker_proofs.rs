@@ -87,9 +87,10 @@ async fn staff_confirm_only_with_the_factors_of_their_sign_in() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_writable_number_resets_but_confirms_and_approves_nothing() {
+async fn a_writable_number_from_before_the_upgrade_resets_but_confirms_and_approves_nothing() {
     for is_writable in [false, true] {
         let world = realm();
+        crate::guards::keep_all_numbers(&world);
         add_codes(&mut at_methods(&world, "alice").await).await;
         let played = play(&world);
         world.directory.edit("alice", |user| user.record.email = Some(NUMBER.into()));

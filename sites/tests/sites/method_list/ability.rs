@@ -137,10 +137,9 @@ async fn only_users_with_a_usable_number_count_for_text_messages() {
 async fn plan_helpdesk_and_report_name_a_user_who_cannot_reset_from_home() {
     let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
-    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let (mut operator, mut admin) = (hilda(&world).await, administrator(&world).await);
     let before = config(&world);
-    set_networks(&world);
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let warnings = plans::warnings(&world.ports(), &before, &config(&world)).await;
     assert_eq!(warnings, ["1 fewer user can reset from outside the company network: EXAMPLE\\alice."]);
     let page = find(&mut operator, "alice").await.html;
@@ -207,11 +206,10 @@ async fn the_verdict_names_methods_that_are_not_enough_alone_outside() {
     let mut browser = alice(&world).await;
     add_app(&world, &mut browser, 0).await;
     add_codes(&mut browser).await;
-    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let mut operator = hilda(&world).await;
     let text = "work only in combination";
     assert!(!find(&mut operator, "alice").await.html.contains(text));
-    set_networks(&world);
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     assert!(find(&mut operator, "alice").await.html.contains(text));
 }
 

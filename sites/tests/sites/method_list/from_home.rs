@@ -234,6 +234,8 @@ async fn the_address_is_never_a_first_method() {
 #[tokio::test]
 async fn a_user_without_a_mailbox_is_led_to_the_address_that_their_reset_needs() {
     let world = recommended();
+    edit_policy(&world, |policy| policy.safeguards.require_notification = true);
+    enable_email(&world, NoticeRecipients { user: true, administrators: false });
     world.directory.edit("alice", |user| user.record.email = None);
     let (mut browser, first) = overview(&world, "alice", PASSWORD).await;
     assert!(first.html.contains("Register more methods first"), "{}", first.html);

@@ -7,6 +7,7 @@ use crate::sign_in::second_factor::{PASSWORD, is_in};
 use crate::size::size;
 use crate::staff::sign_in;
 use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::audit::AuditEvent;
@@ -19,7 +20,7 @@ const OLD: &str = "Alice-0ld-Secret";
 
 fn set_up() -> World {
     let world = world(PolicyPreset::Standard);
-    count(&world, AttemptSettings::RECOMMENDED);
+    world.directory.add_lockout(DomainLockout::new(5, Some(Span::minutes(30))).into());
     world
 }
 
@@ -165,7 +166,7 @@ async fn staff_whose_password_is_off_sign_in_with_an_administrators_passcode() {
     crate::sign_in::second_factor::configure(&world, |factors| {
         factors.staff.second_factors = vec![Factor::App];
     });
-    count(&world, AttemptSettings { staff_max_failures: Some(10), ..AttemptSettings::RECOMMENDED });
+    count(&world, AttemptSettings { staff_max_failures: Some(10), ..config(&world).general.attempts });
     for _ in 0..10 {
         sign_in(&mut fresh(&world), "admin", "root", "Guess-1234").await;
         world.clock.forward(Span::minutes(31));
@@ -270,12 +271,10 @@ async fn the_email_about_a_new_method_is_queued_though_the_node_learns_nothing_o
 }
 
 #[tokio::test]
-async fn the_id_of_a_browser_outlives_its_session_only_where_browsers_are_remembered() {
-    for (world, lasts) in [(set_up(), true), (with_defaults(), false)] {
-        let page = fresh(&world).get("/self-service/").await;
-        let cookie = page.headers.get(http::header::SET_COOKIE).unwrap().to_str().unwrap();
-        assert_eq!(cookie.contains("Max-Age"), lasts, "{cookie}");
-    }
+async fn the_id_of_a_browser_outlives_its_session() {
+    let page = fresh(&set_up()).get("/self-service/").await;
+    let cookie = page.headers.get(http::header::SET_COOKIE).unwrap().to_str().unwrap();
+    assert!(cookie.contains("Max-Age"), "{cookie}");
 }
 
 #[tokio::test]
@@ -284,7 +283,6 @@ async fn wrong_passwords_beside_a_passcode_are_limited_and_leave_it_valid() {
     crate::sign_in::second_factor::configure(&world, |factors| {
         factors.staff.second_factors = vec![Factor::App];
     });
-    count(&world, AttemptSettings { one_password_counter: false, ..AttemptSettings::RECOMMENDED });
     let typed = passcode(&world, "root").await;
     let signs_in = async |password: &str| {
         let mut browser = fresh(&world);

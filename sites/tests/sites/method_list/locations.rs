@@ -39,8 +39,9 @@ async fn the_address_decides_except_for_dmz_nodes_and_programs() {
     let home = Visitor::new(Uuid::nil(), program.browser(), internet.into());
     let office = Visitor::new(Uuid::nil(), program.browser(), IpAddr::from([10, 1, 2, 3]).into());
     let dmz = office.clone().via_node(NodeId(4));
-    let locations = || [&program, &home, &office, &dmz].map(|visitor| visitor.location(&config(&world)));
-    assert_eq!(locations(), [Inside, Inside, Inside, Outside]);
+    let locations =
+        || [&program, &home, &office, &dmz].map(|visitor| visitor.location(&world.ports(), &config(&world)));
+    assert_eq!(locations(), [Inside, Outside, Inside, Outside]);
     set_networks(&world);
     assert_eq!(locations(), [Inside, Outside, Inside, Outside]);
 }
@@ -64,17 +65,16 @@ async fn only_a_readable_address_from_the_proxy_is_inside() {
         assert_eq!(page.status, 200);
         page.html.contains("start/forgot-password")
     };
-    assert!(is_inside(b"203.0.113.9").await && !is_inside(b"unknown").await);
+    assert!(is_inside(b"172.16.0.9").await && !is_inside(b"unknown").await);
     set_networks(&world);
+    assert!(is_inside(b"10.1.2.3").await && is_inside(b"10.1.2.3, 10.0.0.2").await);
     let bytes = (b' '..=u8::MAX).filter(|byte| *byte != 0x7f).map(|byte| vec![byte]);
     let words = ["", "é", "unknown", "0.0.0.0", "::", "10.1.2.3é", "10.1.2.3,"].map(Vec::from);
     for sent in bytes.chain(words) {
-        // The last address is that of a second proxy.
-        for (appended, expected) in
-            [("", false), (", 203.0.113.9", false), (", 10.1.2.3", true), (", 10.0.0.2", false)]
-        {
+        // The last two addresses are those of a second proxy, of which only one is trusted.
+        for appended in ["", ", 203.0.113.9", ", 10.1.2.3", ", 10.0.0.2"] {
             let header = [&sent, appended.as_bytes()].concat();
-            assert_eq!(is_inside(&header).await, expected, "{}", header.escape_ascii());
+            assert!(!is_inside(&header).await, "{}", header.escape_ascii());
         }
     }
 }
@@ -255,15 +255,7 @@ async fn a_reset_outside_needs_two_methods_wherever_it_began() {
     edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let mut browser = alice(&world).await;
     let key = add_app(&world, &mut browser, 0).await;
-    let has_remark = async || find(&mut hilda(&world).await, "alice").await.html.contains("(only on the");
-    assert!(!has_remark().await, "nobody is outside");
-    let is_inside_only = async || {
-        let general = config(&world).general;
-        set_networks(&world);
-        let result = has_remark().await;
-        world.consensus.configure(ConfigChange::SetGeneral(general));
-        result
-    };
+    let is_inside_only = async || find(&mut hilda(&world).await, "alice").await.html.contains("(only on the");
     assert!(is_inside_only().await);
     let codes = add_codes(&mut browser).await;
     assert!(!is_inside_only().await);
@@ -291,7 +283,6 @@ async fn a_report_says_who_can_reset_only_inside() {
     assert!(!report().await.contains("Enough methods"));
     edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     assert_eq!(report().await.matches("Only inside").count(), 1);
-    assert!(report().await.contains("No company networks are listed yet"));
     add_codes(&mut browser).await;
     assert_eq!(report().await.matches("Anywhere").count(), 1);
     edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [WorkflowKind::ForgotPassword].into());

@@ -6,6 +6,7 @@ use crate::browser::without_task;
 use crate::fakes::{Controller, FakeUser};
 use crate::messages::message;
 use crate::perimeter::Wire;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::policy::workflow::{Activity, Captcha, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
 use passquorum_factors::totp::TotpKey;
@@ -190,6 +191,10 @@ async fn what_will_refuse_the_password_is_said_after_the_first_proof() {
     ];
     for (edit, reason) in obstacles {
         let (world, key, _) = registered().await;
+        crate::identity::configure(&world, |config| {
+            (config.policies[0].safeguards.require_notification, config.policies[0].notices.user) =
+                (true, true);
+        });
         world.directory.edit("alice", edit);
         let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
         assert!(!start(&mut browser, "forgot-password", "alice").await.has_message(reason));
@@ -235,6 +240,7 @@ async fn other_methods_are_links_and_a_single_one_needs_no_choice() {
 #[tokio::test]
 async fn a_refused_password_names_the_way_on() {
     let (world, key, _) = registered().await;
+    world.directory.add_lockout(DomainLockout::new(5, Some(Span::minutes(30))).into());
     let mut page = sign_in(&world, "change-password", "alice", "A-Guess-0").await.1;
     for number in 1..10 {
         if page.html.contains("attempt left") || page.html.contains("attempts left") {

@@ -30,20 +30,17 @@ fn names_off(world: &World) -> Vec<&'static str> {
 }
 
 #[tokio::test]
-async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
+async fn every_preset_gets_all_recommended_safeguards() {
     for preset in PolicyPreset::ALL {
         let world = world(preset);
         world.consensus.configure(plan(&world).to_change());
-        assert!(names_off(&world).contains(&"objection-link"), "{preset}");
-        enable_email(&world, NoticeRecipients::default());
-        world.consensus.configure(plan(&world).to_change());
+        let mut off = names_off(&world);
+        off.retain(|name| *name != "require-notice");
         assert_eq!(
-            names_off(&world),
+            off,
             ["registration-deadline", "password-tasks-inside", "send-passcodes", "clear-leavers"],
             "{preset}"
         );
-        assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod), "{preset}");
-        assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::ResetPassword), "{preset}");
         world.clock.forward(Span::days(40));
         assert_eq!(plan(&world).next, config(&world), "{preset}");
     }
@@ -60,10 +57,10 @@ async fn the_safeguards_close_the_weak_way_of_the_standard_preset() {
 }
 
 #[tokio::test]
-async fn rules_by_location_ask_for_inside_networks() {
+async fn rules_by_location_warn_of_a_company_network_that_includes_the_internet() {
     let world = world(PolicyPreset::Standard);
     world.consensus.configure(plan(&world).to_change());
-    for (network, is_advised) in [(Some("10.0.0.0/8"), false), (None, true), (Some("0.0.0.0/0"), true)] {
+    for (network, is_advised) in [(Some("10.0.0.0/8"), false), (None, false), (Some("0.0.0.0/0"), true)] {
         let mut next = config(&world);
         next.general.inside_networks = network.iter().map(|text| text.parse().unwrap()).collect();
         let review = plans::warnings(&world.ports(), &config(&world), &next).await;
@@ -71,20 +68,8 @@ async fn rules_by_location_ask_for_inside_networks() {
         world.consensus.configure(ConfigChange::SetGeneral(next.general));
         let needs: Vec<_> = plan(&world).safeguards.into_iter().flat_map(|status| status.needs).collect();
         for sentences in [review, audit.notes(), needs] {
-            assert_eq!(sentences.concat().contains("set Company networks"), is_advised, "{sentences:?}");
+            assert_eq!(sentences.concat().contains("correct Company networks"), is_advised, "{sentences:?}");
         }
-    }
-}
-
-#[tokio::test]
-async fn a_new_rule_for_outside_asks_for_inside_networks_once() {
-    let world = world(PolicyPreset::Standard);
-    let current = config(&world);
-    let mut next = current.clone();
-    next.policies[0].safeguards.outside_methods = Some(3);
-    for (before, is_advised) in [(&current, true), (&next, false)] {
-        let review = plans::warnings(&world.ports(), before, &next).await;
-        assert_eq!(review.concat().contains("No company networks are listed"), is_advised, "{review:?}");
     }
 }
 
@@ -124,14 +109,15 @@ async fn answers_get_no_grace_period_where_they_were_not_enough() {
 async fn the_review_names_users_who_lose_their_reset() {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());
-    edit_policy(&world, |policy| policy.safeguards.exclude_protected = false);
     add_passkey(&mut alice(&world).await, 1).await;
     add_app(&world, &mut overview(&world, "bob", "Bob-0ld-Secret").await.0, 0).await;
-    world.directory.edit("alice", |user| user.is_protected = true);
-    let lost = LostResets::find(&world.ports(), &config(&world), &plan(&world).next).await;
+    let context = PlanContext { now: world.clock.now(), keeps_administrator: true };
+    let next =
+        SafeguardPlan::new(&config(&world), context, |one| one.is_default() || one.name == "require-notice")
+            .next;
+    let lost = LostResets::find(&world.ports(), &config(&world), &next).await;
     assert!(!lost.incomplete && lost.too_few_methods.is_empty(), "{lost:?}");
     assert_eq!(Vec::from_iter(lost.no_address), ["EXAMPLE\\bob"]);
-    assert_eq!(Vec::from_iter(lost.protected), ["EXAMPLE\\alice"]);
     assert!(lost.inside_only.contains("EXAMPLE\\bob"));
 }
 
@@ -324,10 +310,10 @@ async fn the_review_names_what_undoes_a_ban_on_helpdesk_resets() {
     allowed.policies[0].helpdesk.tasks.insert(HelpdeskTask::AssignPasscode);
     let mut banned = allowed.clone();
     banned.policies[0].helpdesk.tasks.remove(&HelpdeskTask::ResetPassword);
-    for (before, after, text) in
-        [(&allowed, &banned, "can still assign"), (&banned, &allowed, "forbids that today")]
-    {
-        assert!(plans::warnings(&world.ports(), before, after).await.concat().contains(text));
-        assert!(!plans::warnings(&world.ports(), after, after).await.concat().contains(text));
+    for (before, is_named) in [(&allowed, true), (&banned, false)] {
+        assert_eq!(
+            plans::warnings(&world.ports(), before, &banned).await.concat().contains("can still assign"),
+            is_named
+        );
     }
 }

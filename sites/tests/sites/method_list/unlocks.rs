@@ -4,7 +4,7 @@ use super::lost_factors::assign_passcode;
 use super::*;
 use crate::helpdesk_tasks::by_method::subject;
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::locale::Texts;
@@ -64,9 +64,7 @@ impl Task {
 
 /// Alice has mistyped a code, and has tried her password while the domain had locked her. Returns a right code of her app.
 async fn block_password(world: &World) -> String {
-    let mut general = config(world).general;
-    general.attempts = AttemptSettings::RECOMMENDED;
-    world.consensus.configure(ConfigChange::SetGeneral(general));
+    world.directory.add_lockout(DomainLockout::new(5, Some(Span::minutes(30))).into());
     edit_policy(world, |policy| {
         policy.helpdesk.verification = None;
         policy.helpdesk.workflows = vec![HelpdeskWorkflow {

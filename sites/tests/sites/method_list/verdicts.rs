@@ -197,6 +197,7 @@ async fn the_page_follows_the_call() {
 #[tokio::test]
 async fn a_code_just_assigned_stands_once_with_its_delay_and_is_no_longer_suggested() {
     let world = world(PolicyPreset::Standard);
+    enable_email(&world, Default::default());
     edit_policy(&world, |policy| policy.safeguards.passcode_delay = Some(Span::minutes(15)));
     let mut operator = hilda(&world).await;
     act(&mut operator, "/helpdesk/verify", &named(&world, "alice", "1"), &[("reason", "Called back")]).await;

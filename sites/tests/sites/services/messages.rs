@@ -223,10 +223,6 @@ async fn strangers_do_not_use_up_the_messages_of_a_user_who_has_passed_a_proof()
     ]);
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
-    assert_contains(&browser.post(STEP, &SEND).await, "You can request another one in");
-    crate::helpdesk_tasks::by_method::edit_policy(&world, |policy| {
-        policy.safeguards.separate_counters = true
-    });
     browser.post(STEP, &SEND).await;
     assert_eq!(browser.post(STEP, &[("code", &played.code(5).await)]).await.heading(), PASSED);
 }

@@ -117,6 +117,10 @@ impl ExternalServices for Played {
     }
 
     async fn connect_udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        // The directory in memory speaks no Kerberos.
+        if server.as_str().ends_with(":88") {
+            return Err(ServiceError::Timeout);
+        }
         Ok(Box::new(Socket {
             state: self.state.clone(),
             server: server.to_string(),

@@ -34,7 +34,7 @@ async fn five_notifications_lock_the_user_and_only_a_timely_approval_of_one_pass
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
     }
-    assert_eq!(browser.clone().post(STEP, &SEND).await.heading(), "Temporarily locked");
+    assert!(browser.clone().post(STEP, &SEND).await.is_locked());
     played.script().approval = "approved";
     world.clock.forward(Span::minutes(2));
     assert_contains(&browser.clone().post(STEP, &WAIT).await, "The request has expired.");

@@ -106,19 +106,18 @@ async fn a_passcode_that_comes_with_the_password_is_not_asked_for_again() {
 }
 
 #[tokio::test]
-async fn an_administrator_is_told_that_the_lifetime_for_operators_does_not_apply() {
+async fn an_administrator_is_told_that_the_delay_for_operators_does_not_apply() {
     const PAGE: &str = "/admin/factors/passcode";
     let world = World::new();
     demand(&world, StaffRole::Helpdesk);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
-    policy.helpdesk.passcode_hours = Some(1);
+    policy.safeguards.passcode_delay = Some(Span::hours(1));
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     let mut root = administrator(&world).await;
     root.get(PAGE).await;
     let given = root.submit(PAGE, &[("name", "hilda")]).await;
     assert!(given.html.contains("apply only to codes that operators assign"), "{}", given.html);
 
-    world.clock.forward(Span::hours(23));
     let mut hilda = Browser::new(world.node("n1"));
     let path = location(&sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await).to_owned();
     hilda.get(&path).await;

@@ -115,15 +115,17 @@ async fn a_repeated_request_gets_the_same_session_at_any_node_even_after_the_sig
 }
 
 #[tokio::test]
-async fn wrong_codes_lock_the_sign_in_of_that_site_and_a_right_password_forgives_none() {
+async fn wrong_recovery_codes_lock_only_the_sign_in_that_tried_them() {
     let (world, codes) = with_codes().await;
-    let (mut early, _) = open_factor_prompt(&world).await;
+    let (mut guesser, _) = open_factor_prompt(&world).await;
     for _ in 0..5 {
-        open_factor_prompt(&world).await.0.submit(FACTOR, &[("code", "00000-00000-00000")]).await;
+        guesser.submit(FACTOR, &[("code", "00000-00000-00000")]).await;
     }
-    assert!(early.submit(FACTOR, &[("code", &codes[0])]).await.html.contains("PQ-LOCKED"));
-    assert!(!is_in(&mut early).await);
-    overview(&world, "root", PASSWORD).await;
+    assert!(guesser.submit(FACTOR, &[("code", &codes[0])]).await.html.contains("PQ-LOCKED"));
+    assert!(!is_in(&mut guesser).await);
+    let (mut owner, _) = open_factor_prompt(&world).await;
+    owner.submit(FACTOR, &[("code", &codes[0])]).await;
+    assert!(is_in(&mut owner).await);
 }
 
 #[tokio::test]

@@ -64,6 +64,8 @@ fn every_input_of_cookies_passes() {
         login_name: "alice".into(),
         position: 0,
         consent: None,
+        name_key: None,
+        password_doubted_until: None,
         methods: Default::default(),
         has_registered: false,
         number: None,

@@ -108,6 +108,8 @@ fn max_size_progress() -> RunProgress {
         // No run has both.
         link: None,
         consent: None,
+        name_key: None,
+        password_doubted_until: None,
         methods: Default::default(),
         has_registered: false,
         number: None,

@@ -36,20 +36,22 @@ pub(super) async fn connect(world: &World) -> String {
         .replace("DC=corp,DC=example", BASE)
         .replace("OU=Groups", "OU=Svc")
         .replace("CORP\\admin", "CORP\\ada")
-        .replace("--apply", "--apply --yes")
         .replace("ca.pem", &world.domain.ca_file().display().to_string());
     let mut output = String::new();
     for line in script.lines() {
         assert!(!line.replace(&world.domain.url(), "").contains("://"), "an unknown server: {line}");
         let arguments: Vec<_> = line.strip_prefix("passquorum ").unwrap().split_whitespace().collect();
         let input = if arguments[0] == "connection" { samba::SERVICE_PASSWORD } else { "" };
-        output += &world.realm.passquorum_with_input(1, &arguments, input).await.unwrap();
+        output = world.realm.passquorum_with_input(1, &arguments, input).await.unwrap();
     }
-    let line = output.lines().find(|line| line.starts_with("passcode of ")).expect(&output);
-    line.rsplit_once(": ").unwrap().1.to_owned()
+    output
+        .split_whitespace()
+        .find(|word| word.len() == 11 && word.contains('-') && *word == word.to_uppercase())
+        .expect(&output)
+        .to_owned()
 }
 
-/// Adds what the manual leaves to the Admin site, and turns on the safeguards that need a mail server.
+/// Adds what the manual leaves to the Admin site.
 /// Ivan becomes a second operator, and Alice becomes Bob's manager.
 pub(super) async fn add_helpdesk_and_email(world: &World, site: &str) -> SmtpServer {
     let group = format!("CN=SSPR-Helpdesk,OU=Svc,{BASE}");
@@ -77,6 +79,5 @@ pub(super) async fn add_helpdesk_and_email(world: &World, site: &str) -> SmtpSer
             policy["helpdesk"]["must_change"] = json!("operator-chooses");
         })
         .await;
-    world.realm.passquorum(1, &["config", "safeguards", "--apply", "--yes"]).await.unwrap();
     server
 }

@@ -3,6 +3,7 @@
 use crate::cli::args::PlanArgs;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, CliExitCode, eprint_line, escape_controls, print_line};
+use passquorum_domain::config::written::write_change;
 use passquorum_domain::config::{ConfigChange, FieldDifference, ObjectChange, ObjectDifference};
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::plan::{ChangePlan, ConfigChangeResponse};
@@ -25,7 +26,9 @@ pub(super) async fn fetch(
     base: Revision,
     change: &ConfigChange,
 ) -> Result<Value, CliError> {
-    Ok(client.post(CHANGES_PATH, &json!({ "base": base, "change": change, "dry_run": true })).await?)
+    Ok(client
+        .post(CHANGES_PATH, &json!({ "base": base, "change": write_change(change), "dry_run": true }))
+        .await?)
 }
 
 /// Takes the answer to a dry run. Returns the exit code if the command ends here, and nothing if it goes on to save.

@@ -8,11 +8,14 @@ use super::plan::{self, format_differences};
 use super::{CliError, CliExitCode, data_dir, history, print_line, print_result};
 use crate::cli::args::{ApplyArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
+use crate::cli::commands::safe_defaults;
 use crate::cli::commands::{eprint_line, input_file};
 use crate::config_tree::{ConfigTree, ParsedTree, folder};
+use passquorum_domain::config::written::write_change;
 use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig, diff_configs};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
+use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -20,7 +23,8 @@ use std::path::Path;
 pub(super) async fn export(output: &OutputArgs, dir: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let tree = ConfigTree::from_config(&config.without_webhook_paths().without_private_keys())?;
+    let defaults = safe_defaults::fetch(&client).await?;
+    let tree = ConfigTree::from_config(&config.without_webhook_paths().without_private_keys(), defaults)?;
     folder::write(dir, &tree)?;
     print_result(
         output.json,
@@ -34,6 +38,8 @@ struct TreeDiff {
     parsed: ParsedTree,
     current: RealmConfig,
     changes: Vec<ObjectDifference>,
+    /// The warnings about protections that the tree turns off in vain.
+    ignored: Vec<String>,
 }
 
 async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, CliError> {
@@ -44,14 +50,17 @@ async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, Cl
         ));
     }
     let current: RealmConfig = client.get("/api/v1/config").await?;
+    let defaults = safe_defaults::fetch(client).await?;
     let parsed = if args.only.is_empty() {
-        tree.parse(&current)?
+        tree.parse(&current, defaults)?
     } else {
-        tree.parse_parts(&current, &args.only, &args.keep)?
+        tree.parse_parts(&current, &args.only, &args.keep, defaults)?
     };
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
-    let changes = diff_configs(&current, &parsed.config);
-    Ok(TreeDiff { parsed, current, changes })
+    let mut effective = parsed.config.clone();
+    let ignored = defaults.map_or_else(Vec::new, |_| effective.turn_protections_on());
+    let changes = diff_configs(&current, &effective);
+    Ok(TreeDiff { parsed, current, changes, ignored })
 }
 
 /// Prints what would change. Every problem is an error, so exit code 2 always means a change.
@@ -64,7 +73,7 @@ pub(super) async fn plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
 pub(super) async fn diff(args: &TreeArgs) -> Result<CliExitCode, CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let result = diff_tree(&client, args).await;
-    let TreeDiff { parsed, current, changes } =
+    let TreeDiff { parsed, current, changes, .. } =
         result.map_err(|failure| CliError { exit: CliExitCode::Failed, ..failure })?;
     let result =
         json!({ "differences": changes, "exported_at": parsed.revision, "current": current.revision });
@@ -76,7 +85,7 @@ pub(super) async fn diff(args: &TreeArgs) -> Result<CliExitCode, CliError> {
 
 async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
     let client = LocalClient::new(data_dir(&args.source.output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.source).await?;
+    let TreeDiff { parsed, current, changes, .. } = diff_tree(&client, &args.source).await?;
     let change = ConfigChange::Replace(Box::new(parsed.config));
     let mut response = plan::fetch(&client, current.revision, &change).await?;
     let stale = parsed.revision != current.revision && !changes.is_empty();
@@ -98,8 +107,9 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     let folder = &args.tree.source.tree;
     let output = &args.tree.source.output;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.tree.source).await?;
+    let TreeDiff { parsed, current, changes, ignored } = diff_tree(&client, &args.tree.source).await?;
     if changes.is_empty() {
+        plan::print_remarks(&ChangePlan { warnings: ignored, ..ChangePlan::default() });
         update_tree_revision(folder, parsed.revision, current.revision);
         return print_applied(output.json, current.revision, &changes);
     }
@@ -112,7 +122,7 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
         let plan_args = PlanArgs { dry_run: false, fail_on_warning: true };
         plan::review(&plan::fetch(&client, base, &change).await?, plan_args, output.json)?;
     }
-    let request = json!({ "base": base, "change": change, "comment": args.comment });
+    let request = json!({ "base": base, "change": write_change(&change), "comment": args.comment });
     let response: ConfigChangeResponse = match client.post(plan::CHANGES_PATH, &request).await {
         Err(ClientError::Refused(problem)) if problem.code == ErrorCode::StaleRevision.as_str() => {
             return Err(conflict_error(&client, parsed.revision, args).await?);

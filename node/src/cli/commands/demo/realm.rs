@@ -11,6 +11,7 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{HashCost, NewAnswer, ProfileQuestion, QaProfile, QuestionOrigin};
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::{Directory as _, Entropy as _, UserLookup, random_uuid};
 use passquorum_domain::types::ids::ConnectionId;
@@ -79,11 +80,18 @@ pub(super) fn build_config() -> Result<(RealmConfig, ManagementPolicy), CliError
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let policy = default_policy::build("Everyone", everyone, &SystemEntropy);
+    let mut policy = default_policy::build("Everyone", everyone, &SystemEntropy);
+    // The demo's scripts reset by security questions from anywhere, and their operator helps a caller alone and at once.
+    policy.add_safeguards(|path| {
+        Safeguards::PROTECTIONS.iter().chain(&["max_failures"]).any(|key| path.ends_with(key))
+    });
     let group = |dn: &str| {
         Ok::<_, CliError>(RoleScope { connection: connection.id, group: DistinguishedName::parse(dn)? })
     };
-    let mut config = RealmConfig::empty();
+    let mut config = RealmConfig::empty().with_safe_defaults();
+    // They sign in with the password alone.
+    config.general.factors.staff.second_factor_roles.clear();
+    config.general.factors.staff.second_factors.clear();
     "Demo Organisation".clone_into(&mut config.general.organisation);
     config.administrators = vec![group(demo::ADMIN_GROUP)?.into()];
     config.helpdesk = vec![group(demo::HELPDESK_GROUP)?];

@@ -2,6 +2,7 @@
 # docs/ansible.md explains these, and the variables that have no default.
 passquorum_create_realm: false
 passquorum_finalise_upgrade: false
+passquorum_accept_outside: false
 passquorum_name: "{{ inventory_hostname }}"
 passquorum_address: "{{ inventory_hostname }}"
 passquorum_listen_address: 0.0.0.0

@@ -7,9 +7,15 @@
 - name: Finish the upgrade
   vars:
     passquorum_levels: "{{ passquorum_upgrade.stdout | from_json }}"
-  ansible.builtin.command: passquorum upgrade finalise
+  ansible.builtin.command: passquorum upgrade finalise {{ '--accept-outside' if passquorum_accept_outside | bool else '' }}
+  register: passquorum_finalised
   when: passquorum_finalise_upgrade | bool and passquorum_levels.level < passquorum_levels.supported
   changed_when: true
+
+- name: Show what the upgrade has changed
+  ansible.builtin.debug:
+    var: passquorum_finalised.stdout_lines
+  when: passquorum_finalised is not skipped
 
 - name: Read the members
   ansible.builtin.command: passquorum status --json

@@ -1,9 +1,10 @@
 //! How administrators and operators sign in to the Admin and Helpdesk sites.
 
-use super::FactorConfigError;
+use super::{FactorConfigError, FactorSettings};
 use crate::config::admin_role::AdminRole;
 use crate::config::validation_error::{LimitUnit, range_error};
 use crate::config::{ConfigValidator, ValidationError};
+use crate::policy::recommended::built_in_factors;
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{Factor, Identifier};
 use crate::types::ids::ConnectionId;
@@ -31,7 +32,6 @@ pub struct StaffSignIn {
     /// The factors that serve as the second one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub second_factors: Vec<Factor>,
-    /// Staff whose role needs a second factor register their first one only with an administrator's passcode.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub first_factor_needs_passcode: bool,
     /// Let staff sign in with a passkey alone.
@@ -40,7 +40,6 @@ pub struct StaffSignIn {
     pub fresh_for: Span,
     /// A second administrator has to approve each bulk task.
     pub bulk_approval: bool,
-    /// The passcode of staff who need a second factor lasts at most an hour, and works only at their sign-in.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub passcode_needs_password: bool,
     /// The maximum and default lifetime of new API tokens.
@@ -124,8 +123,9 @@ impl Default for StaffSignIn {
 pub struct TokenLifetimeError(u16);
 
 impl StaffSignIn {
-    /// The maximum under `passcode_needs_password`.
+    /// The longest passcode of staff who need a second factor.
     pub const PASSCODE_LIFETIME: Span = Span::hours(1);
+    pub const DEFAULT_TOKEN_DAYS: u16 = 90;
 
     /// The lifetime of a new API token. `None` stands for no limit.
     pub fn token_lifetime(&self, requested: Option<Span>) -> Result<Option<Span>, TokenLifetimeError> {
@@ -137,6 +137,28 @@ impl StaffSignIn {
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
+    }
+}
+
+impl FactorSettings {
+    #[must_use]
+    pub fn has_passkeys(&self) -> bool {
+        self.available_factors().contains(&Factor::Passkey)
+    }
+
+    /// The factors that count once a role needs a second one.
+    #[must_use]
+    pub fn second_factors(&self) -> Vec<Factor> {
+        match self.staff.second_factors.as_slice() {
+            [] => built_in_factors(self.has_passkeys()).collect(),
+            chosen => chosen.to_vec(),
+        }
+    }
+
+    /// The raise to feature level 12 calls this, so logs replay it.
+    pub fn require_second_factor(&mut self) {
+        self.staff.second_factors = self.second_factors();
+        self.staff.second_factor_roles = StaffRole::ALL.into();
     }
 }
 

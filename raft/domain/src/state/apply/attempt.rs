@@ -22,10 +22,11 @@ impl RealmState {
         self.counters.get(&target).and_then(|counter| counter.lock_end(at))
     }
 
-    /// The counter that locks a user's self-service for every browser, or else the one for unknown browsers.
+    /// The counter that locks a user's self-service for every browser, or else one for unknown browsers.
     #[must_use]
     pub fn user_counter(&self, subject: KeyedHash, at: Timestamp) -> Option<&AttemptCounter> {
-        let targets = [AttemptTarget::User(subject), AttemptTarget::UnknownBrowsers(subject)];
+        let targets = [AttemptTarget::User, AttemptTarget::UnknownBrowsers, AttemptTarget::Outside]
+            .map(|target| target(subject));
         let counters = targets.into_iter().filter_map(|target| self.counter(target));
         counters
             .max_by_key(|counter| (counter.admin_lock_end(at), counter.lock_end(at), counter.last_attempt))
@@ -42,9 +43,8 @@ impl RealmState {
 
     fn attempt_targets(&self, subject: KeyedHash) -> impl Iterator<Item = AttemptTarget> {
         let browsers = self.known_browsers.get(&subject).into_iter().flatten();
-        [AttemptTarget::User, AttemptTarget::UnknownBrowsers, AttemptTarget::Password]
-            .map(|target| target(subject))
-            .into_iter()
+        self.with_typed_names(subject)
+            .flat_map(AttemptTarget::shared_by)
             .chain(browsers.map(|browser| AttemptTarget::Separate(browser.id)))
     }
 
@@ -78,7 +78,7 @@ impl ApplyContext<'_> {
         let mut counter = self.state.counters.get(&target).cloned().unwrap_or_default();
         let verdict = match target {
             // Right attempts must not keep the wrong ones of a busy office from expiring.
-            AttemptTarget::Source(_) if config.general.attempts.source_counts_only_failures => {
+            AttemptTarget::Source(_) if config.general.attempts.counts_only_failures() => {
                 counter.count_in_period(attempt, self.at, &settings)
             }
             // Attempts of a source are never decided.
@@ -87,7 +87,7 @@ impl ApplyContext<'_> {
         };
         match verdict {
             AttemptVerdict::Locked { until } => Err(Rejection::Locked { until }),
-            verdict @ AttemptVerdict::Counted { remaining } => {
+            verdict @ (AttemptVerdict::Counted { remaining } | AttemptVerdict::Barred { remaining }) => {
                 self.state.edit().counters().insert(target, counter);
                 self.audit(AuditEvent::AttemptCounted { remaining }, subject_of(target));
                 Ok(CommandEffect::Attempt(verdict))

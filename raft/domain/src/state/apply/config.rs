@@ -19,6 +19,9 @@ impl ApplyContext<'_> {
             .with_change_by(change, self.validation_rules())
             .map_err(|fields| self.config_rejection(fields))?;
         next.revision = next.revision.max(self.min_revision());
+        if self.state.level.has_safe_defaults() {
+            next.turn_protections_on();
+        }
         let unopenable =
             self.state.keys.as_ref().map(|keys| lost_key_errors(keys, &next)).unwrap_or_default();
         if !unopenable.is_empty() {
@@ -39,7 +42,7 @@ impl ApplyContext<'_> {
     /// The lowest number for a new revision. After a restore, the numbers of revisions made since the backup must not
     /// be reused: runs and configuration trees refer to them. A later epoch's number is its start time in seconds, so
     /// it is higher than all of them.
-    fn min_revision(&self) -> Revision {
+    pub(super) fn min_revision(&self) -> Revision {
         Revision(self.state.realm.as_ref().map_or(0, |realm| realm.epoch.into()))
     }
 

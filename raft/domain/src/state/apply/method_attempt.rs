@@ -3,7 +3,7 @@
 use super::ApplyContext;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget, AttemptVerdict, LockoutSettings};
 use crate::authentication::method_attempt::{
-    AttemptOrigin, FailureStreak, GuessableMethod, KnownBrowser, MethodAttempt, StreakKey,
+    AttemptOrigin, FailureStreak, GuessRules, GuessableMethod, KnownBrowser, MethodAttempt, StreakKey,
 };
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -17,11 +17,11 @@ use std::collections::BTreeSet;
 const RESERVE_THRESHOLD: u32 = 3;
 
 /// What counting an attempt changes.
-struct AttemptUpdate {
+pub(super) struct AttemptUpdate {
     counters: Vec<(AttemptTarget, AttemptCounter)>,
     streak: Option<(StreakKey, FailureStreak)>,
     known_browser: Option<KeyedHash>,
-    remaining: u32,
+    pub(super) remaining: u32,
 }
 
 impl AttemptUpdate {
@@ -35,7 +35,9 @@ impl AttemptUpdate {
     ) -> Result<(), Rejection> {
         match counter.count_provisionally(attempt.id, at, settings) {
             AttemptVerdict::Locked { until } => return Err(Rejection::Locked { until }),
-            AttemptVerdict::Counted { remaining } => self.remaining = self.remaining.min(remaining),
+            AttemptVerdict::Counted { remaining } | AttemptVerdict::Barred { remaining } => {
+                self.remaining = self.remaining.min(remaining);
+            }
         }
         self.counters.push((target, counter));
         Ok(())
@@ -53,7 +55,7 @@ fn evict_oldest(browsers: &mut Vec<KnownBrowser>) {
     });
 }
 
-fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
+pub(super) fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
     let method = attempt.method.filter(|method| GuessableMethod::ALL.contains(method))?;
     (attempt.origin != AttemptOrigin::Call).then_some(StreakKey {
         subject: attempt.subject,
@@ -69,21 +71,23 @@ impl RealmState {
         self.plan_attempt(attempt, at).err()
     }
 
-    /// The methods of a user that have failed `max` times in a row at one place.
+    /// The methods of a user that have failed too often in a row on the Self-Service site, inside or outside.
     pub fn disabled_methods(
         &self,
         subject: KeyedHash,
-        origin: AttemptOrigin,
-        max: u32,
+        rules: GuessRules,
     ) -> impl Iterator<Item = GuessableMethod> {
         GuessableMethod::ALL.into_iter().filter(move |&method| {
-            self.streaks
-                .get(&StreakKey { subject, origin, method })
-                .is_some_and(|streak| streak.failures >= max)
+            let streaks = AttemptOrigin::SELF_SERVICE
+                .map(|origin| self.streaks.get(&StreakKey { subject, origin, method }));
+            streaks
+                .into_iter()
+                .flatten()
+                .any(|streak| rules.max_failures.is_some_and(|max| streak.failures >= max))
         })
     }
 
-    fn known_browser(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<KeyedHash> {
+    pub(super) fn known_browser(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<KeyedHash> {
         let (id, method) = attempt.browser.zip(attempt.method)?;
         let browser = self.known_browsers.get(&attempt.subject)?.iter().find(|browser| browser.id == id)?;
         (at < browser.until
@@ -92,7 +96,11 @@ impl RealmState {
         .then_some(id)
     }
 
-    fn plan_attempt(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<AttemptUpdate, Rejection> {
+    pub(super) fn plan_attempt(
+        &self,
+        attempt: &MethodAttempt,
+        at: Timestamp,
+    ) -> Result<AttemptUpdate, Rejection> {
         let config = self.config.as_ref().ok_or(Rejection::NoRealm)?;
         let policy = attempt.policy.map(|id| config.policy(id).ok_or(Rejection::NotFound)).transpose()?;
         let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
@@ -117,6 +125,7 @@ impl RealmState {
             (false, ..) => user,
             (true, None, _) => AttemptTarget::Separate(attempt.dialogue),
             (true, Some(_), Some(browser)) => AttemptTarget::Separate(browser),
+            (true, Some(_), None) if attempt.origin.is_outside() => AttemptTarget::Outside(attempt.counter),
             (true, Some(_), None) => AttemptTarget::UnknownBrowsers(attempt.counter),
         };
         update.count(target, current_counter(target), attempt, at, &lockout)?;
@@ -125,8 +134,12 @@ impl RealmState {
             let mut counter = current_counter(target);
             let has_reserve =
                 limit.threshold >= RESERVE_THRESHOLD && rules.separate_counters && known_browser.is_none();
-            let limit =
-                LockoutSettings { threshold: limit.threshold.saturating_sub(has_reserve.into()), ..limit };
+            let mut threshold = limit.threshold.saturating_sub(has_reserve.into());
+            // Outside leaves one more to the inside, unless the domain tolerates only one.
+            if attempt.origin.is_outside() && threshold > 1 {
+                threshold = threshold.saturating_sub(1);
+            }
+            let limit = LockoutSettings { threshold, ..limit };
             counter.reevaluate_lock(&limit);
             update.count(target, counter, attempt, at, &limit)?;
         }
@@ -136,8 +149,15 @@ impl RealmState {
 
 impl ApplyContext<'_> {
     pub(super) fn count_method_attempt(&mut self, attempt: &MethodAttempt) -> CommandOutcome {
-        let AttemptUpdate { counters, streak, known_browser, remaining } =
-            self.state.plan_attempt(attempt, self.at)?;
+        let update = self.state.plan_attempt(attempt, self.at)?;
+        let remaining = self.store_attempt(attempt, update);
+        self.audit(AuditEvent::AttemptCounted { remaining }, Some(attempt.counter));
+        Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining }))
+    }
+
+    /// Returns how many attempts remain.
+    pub(super) fn store_attempt(&mut self, attempt: &MethodAttempt, update: AttemptUpdate) -> u32 {
+        let AttemptUpdate { counters, streak, known_browser, remaining } = update;
         for (target, counter) in counters {
             self.state.edit().counters().insert(target, counter);
         }
@@ -153,8 +173,7 @@ impl ApplyContext<'_> {
         if let Some(browser) = known_browser.and_then(|id| self.known_browser_mut(attempt.subject, id)) {
             browser.failures = browser.failures.saturating_add(1);
         }
-        self.audit(AuditEvent::AttemptCounted { remaining }, Some(attempt.counter));
-        Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining }))
+        remaining
     }
 
     pub(super) fn decide_method_attempt(
@@ -162,6 +181,15 @@ impl ApplyContext<'_> {
         attempt: &MethodAttempt,
         is_correct: bool,
     ) -> CommandOutcome {
+        if !self.store_verdict(attempt, is_correct) {
+            return Err(Rejection::NotFound);
+        }
+        self.audit_decision(is_correct, Some(attempt.counter));
+        Ok(CommandEffect::Done)
+    }
+
+    /// Returns false if no counter has the attempt among its undecided ones.
+    pub(super) fn store_verdict(&mut self, attempt: &MethodAttempt, is_correct: bool) -> bool {
         let MethodAttempt { id, subject, counter, .. } = *attempt;
         // The rules or the browser's state may have changed since the attempt was counted.
         let in_browser = attempt
@@ -172,15 +200,14 @@ impl ApplyContext<'_> {
             AttemptTarget::UnknownBrowsers(counter),
             AttemptTarget::Separate(attempt.dialogue),
             AttemptTarget::Password(subject),
+            AttemptTarget::Outside(counter),
         ];
-        if !others.map(|target| self.record_verdict(target, id, is_correct)).contains(&true) && !in_browser {
-            return Err(Rejection::NotFound);
-        }
-        if is_correct {
+        let was_pending =
+            others.map(|target| self.record_verdict(target, id, is_correct)).contains(&true) || in_browser;
+        if was_pending && is_correct {
             self.record_success(attempt);
         }
-        self.audit_decision(is_correct, Some(counter));
-        Ok(CommandEffect::Done)
+        was_pending
     }
 
     fn record_success(&mut self, attempt: &MethodAttempt) {
@@ -235,9 +262,11 @@ impl ApplyContext<'_> {
 
     /// Turns all methods of a user on again.
     pub(super) fn end_streaks(&mut self, subject: KeyedHash) {
-        for origin in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
-            for method in GuessableMethod::ALL {
-                self.state.edit().streaks().remove(&StreakKey { subject, origin, method });
+        for subject in Vec::from_iter(self.state.with_typed_names(subject)) {
+            for origin in AttemptOrigin::WITH_STREAKS {
+                for method in GuessableMethod::ALL {
+                    self.state.edit().streaks().remove(&StreakKey { subject, origin, method });
+                }
             }
         }
     }

@@ -21,8 +21,12 @@ impl RealmState {
 
     /// Whether it has earlier passwords that no policy needs any more.
     pub(super) fn has_unused_password_records(&self) -> bool {
-        let is_needed = self.config.as_ref().is_none_or(|config| config.general.passwords.needs_records());
-        !is_needed && !self.password_records.is_empty()
+        !self.needs_password_records() && !self.password_records.is_empty()
+    }
+
+    fn needs_password_records(&self) -> bool {
+        self.domain_history_since.is_some()
+            || self.config.as_ref().is_none_or(|config| config.general.passwords.needs_records())
     }
 
     /// The domains whose controllers have rules of this realm.
@@ -40,6 +44,10 @@ impl ApplyContext<'_> {
         keep: u32,
         long: Option<LongPassword>,
     ) -> CommandOutcome {
+        // If no policy asks for them, they are for a controller that skips its history on a reset.
+        if self.state.level.has_safe_defaults() && !self.state.needs_password_records() {
+            *self.state.edit().domain_history_since() = Some(self.at);
+        }
         let earlier = self.state.edit().password_records().remove(&subject).unwrap_or_default();
         let mut latest = Vec::new();
         for password in newest.into_iter().chain(earlier.latest.iter().copied()) {

@@ -79,7 +79,9 @@ impl ApplyContext<'_> {
             && result == TicketResult::Done
             && self.state.level >= FeatureLevel::ELEVENTH
         {
-            self.state.edit().counters().remove(&AttemptTarget::Password(subject));
+            for key in Vec::from_iter(self.state.with_typed_names(subject)) {
+                self.state.edit().counters().remove(&AttemptTarget::Password(key));
+            }
         }
         self.state.edit().tickets().insert(id, closed);
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));

@@ -25,6 +25,12 @@ impl Action {
             | Self::Record { event: AuditEvent::BackupBegun | AuditEvent::LeadershipTransferred(_), .. } => {
                 FeatureLevel::START
             }
+            Self::CountMethodAttempt(attempt) | Self::DecideMethodAttempt { attempt, .. } if attempt.origin.is_outside() => {
+                FeatureLevel::TWELFTH
+            }
+            Self::CountNamedAttempt(_) | Self::DecideNamedAttempt { .. } | Self::RecordAllowances(_) => {
+                FeatureLevel::TWELFTH
+            }
             _ => FeatureLevel::FLOOR,
         }
     }

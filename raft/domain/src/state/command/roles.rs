@@ -49,6 +49,8 @@ impl Action {
                     | Self::IssueFirstPasswordLink(_)
                     | Self::IssueLimitedLink(_)
                     | Self::CountMethodAttempt(_)
+                    | Self::CountNamedAttempt(_)
+                    | Self::DecideNamedAttempt { .. }
                     | Self::DecideMethodAttempt { .. }
                     | Self::RememberBrowser { .. }
                     | Self::TakeBackAttempts { .. }

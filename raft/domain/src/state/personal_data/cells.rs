@@ -46,6 +46,8 @@ impl RealmState {
             absences,
             approvals,
             approver_cooldowns,
+            typed_names,
+            user_allowances,
             // Place::Methods, through an accessor.
             credentials: _,
             // Place::AuditWindow
@@ -91,6 +93,8 @@ impl RealmState {
             backups: _,
             retention_hold: _,
             rollback_accepted_at: _,
+            allowance: _,
+            domain_history_since: _,
             offline_keys: _,
             revoked_computers: _,
             streaks_by_length: _,
@@ -164,15 +168,13 @@ impl RealmState {
                 add(claimed_staff.contains_key(&subject), CellKey::ClaimedStaff(subject));
                 add(had_factor.contains_key(&subject), CellKey::HadFactor(subject));
                 add(approver_cooldowns.contains_key(&subject), CellKey::ApproverCooldown(subject));
+                add(typed_names.contains_key(&subject), CellKey::TypedNames(subject));
+                add(user_allowances.contains_key(&subject), CellKey::UserAllowance(subject));
                 for key in person.sign_in_keys.iter().copied().chain([subject]) {
-                    for target in [
-                        AttemptTarget::User(key),
-                        AttemptTarget::UnknownBrowsers(key),
-                        AttemptTarget::Password(key),
-                    ] {
+                    for target in AttemptTarget::shared_by(key) {
                         add(counters.contains_key(&target), CellKey::Counter(target));
                     }
-                    for origin in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
+                    for origin in AttemptOrigin::WITH_STREAKS {
                         for method in GuessableMethod::ALL {
                             let streak = StreakKey { subject: key, origin, method };
                             add(streaks.contains_key(&streak), CellKey::Streak(streak));

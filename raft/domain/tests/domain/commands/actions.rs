@@ -9,13 +9,16 @@ use passquorum_domain::authentication::credential::{
 use passquorum_domain::authentication::email_code::NewEmailCode;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::lockout::{AttemptTarget, LockoutSettings};
-use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod, MethodAttempt};
+use passquorum_domain::authentication::method_attempt::{
+    AttemptOrigin, GuessableMethod, MethodAttempt, NameKeys, NamedAttempt,
+};
 use passquorum_domain::authentication::password_record::LongPassword;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::authentication::session::{CookieId, StoredCookie};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use passquorum_domain::policy::workflow::NotificationEvent;
+use passquorum_domain::state::allowance::{AllowanceBatch, UserAllowance};
 use passquorum_domain::state::approval::ApprovalChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::bulk_task::BulkStep;
@@ -176,6 +179,12 @@ impl Draw<'_> {
             DecideAttempt { attempt: self.id(AttemptId), target: self.target(), right: self.flag() },
             LiftLock(subject),
             2 * CountMethodAttempt(self.method_attempt()),
+            2 * CountNamedAttempt(self.named_attempt()),
+            2 * DecideNamedAttempt { attempt: self.named_attempt(), right: self.flag() },
+            RecordAllowances(AllowanceBatch {
+                users: vec![(subject, UserAllowance { policy: self.policy(), numbers: vec![self.secret()] })],
+                is_last: self.flag(),
+            }),
             2 * DecideMethodAttempt { attempt: self.method_attempt(), right: self.flag() },
             RememberBrowser { subject, browser: secret, methods: [GuessableMethod::App].into() },
             2 * OpenTicket {
@@ -302,6 +311,14 @@ impl Draw<'_> {
         self.pick(&[AttemptTarget::User(self.user()), AttemptTarget::Source(self.user())])
     }
 
+    fn named_attempt(&self) -> Box<NamedAttempt> {
+        let name = self.secret();
+        Box::new(NamedAttempt {
+            account: *self.method_attempt(),
+            name: NameKeys { subject: name, counter: name },
+        })
+    }
+
     fn method_attempt(&self) -> Box<MethodAttempt> {
         let subject = self.user();
         Box::new(MethodAttempt {
@@ -309,7 +326,7 @@ impl Draw<'_> {
             subject,
             counter: subject,
             policy: self.policy(),
-            origin: one_of!(self, AttemptOrigin: SelfService, 3 * SignIn, Call),
+            origin: one_of!(self, AttemptOrigin: SelfService, 3 * SignIn, Call, SelfServiceOutside, SignInOutside),
             method: self.pick(&[None, Some(GuessableMethod::App), Some(GuessableMethod::App)]),
             dialogue: self.secret(),
             browser: self.maybe(self.secret()),

@@ -1,6 +1,7 @@
 //! The notes that name people. Their wording is released: SIEM rules match it, and the history keeps it for years.
 
 use crate::visitor::origin::{Intermediary, VisitorOrigin};
+use passquorum_domain::types::ids::ApiTokenId;
 use std::fmt::Display;
 use std::net::IpAddr;
 
@@ -45,6 +46,21 @@ impl<'a> AuditNote<'a> {
     /// `jdoe from 192.0.2.1`
     pub fn sign_in(name: &impl Display, origin: VisitorOrigin) -> String {
         format!("{name}{FROM}{origin}")
+    }
+
+    /// The last address in it, and the API token that reported it. None if a node did.
+    pub fn address(self) -> Option<(IpAddr, Option<ApiTokenId>)> {
+        self.0.rmatch_indices(FROM).find_map(|(at, _)| {
+            let (word, rest) = self
+                .0
+                .get(at..)?
+                .strip_prefix(FROM)
+                .map(|rest| rest.split_once([' ', ',']).unwrap_or((rest, "")))?;
+            let address = word.parse().ok().or_else(|| word.strip_suffix(':')?.parse().ok())?;
+            let Some(via) = rest.strip_prefix("by way of ") else { return Some(Some((address, None))) };
+            let token = via.strip_prefix("API token ").and_then(|id| id.get(..36)?.parse().ok());
+            Some(token.map(|id| (address, Some(ApiTokenId(id)))))
+        })?
     }
 
     /// What stands before the last address, since a name may contain "from" too.

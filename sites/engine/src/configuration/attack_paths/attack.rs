@@ -325,7 +325,7 @@ impl<'c> AttackScenario<'c> {
     fn passes_guard(&self, attacker: &AttackerState<'_>, may_register_first: bool) -> bool {
         let Victim { traits, registered, external } = &self.victim;
         let needs_passcode =
-            traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
+            traits.needs_second_factor && self.config.general.factors.staff.guards_first_factor();
         (self.never_had_factor() && !needs_passcode && may_register_first)
             || attacker.has_own_factor()
             || registered

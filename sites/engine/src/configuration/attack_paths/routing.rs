@@ -161,7 +161,7 @@ impl<'c> PolicyAssignment<'c> {
 
 fn excludes(policy: &ManagementPolicy, class: &UserClass) -> bool {
     class.is_protected
-        && policy.safeguards.exclude_protected
+        && policy.safeguards.excludes_protected()
         && !policy.safeguards.protected_groups.iter().any(|group| class.is_in_group(group))
 }
 

@@ -3,7 +3,6 @@
 use super::linked_accounts::source_policies;
 use super::user_class::claiming_issuers;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::ProviderParameter;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Factor};
 use std::collections::BTreeSet;
@@ -51,16 +50,8 @@ fn describe_factor(config: &RealmConfig, factor: &Factor) -> Option<String> {
                 settings.radius.as_ref()?.servers.iter().any(|server| server.accept_unsigned);
             accepts_unsigned.then(|| "who can forge the unsigned responses of the RADIUS servers".to_owned())
         }
-        // Active Directory lets users write their own phone numbers by default.
-        Factor::Provider(name) => {
-            let provider = settings.provider(name)?;
-            (provider.uses(ProviderParameter::To) && !provider.phone_attributes.is_empty()).then(|| {
-                format!(
-                    "whether somebody with a user's password can change the phone number that {} reads from the directory",
-                    provider.label
-                )
-            })
+        Factor::Provider(_) | Factor::App | Factor::Passkey | Factor::RecoveryCode | Factor::Identity(_) => {
+            None
         }
-        Factor::App | Factor::Passkey | Factor::RecoveryCode | Factor::Identity(_) => None,
     }
 }

@@ -14,6 +14,9 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::time::Timestamp;
 
+/// Only below feature level 12 can a change do this.
+const LOSES_PROTECTION: &str = "A protection is off until the upgrade is finalised";
+
 pub(super) struct Comparison<'c> {
     state: &'c RealmState,
     now: Timestamp,

@@ -1,6 +1,5 @@
 //! Finds out whether an administrator can still sign in once all staff need a second factor.
 
-use super::list::second_factors;
 use crate::error::AppError;
 use crate::methods::{credential_kind, credentials};
 use crate::ports::Ports;
@@ -16,7 +15,8 @@ use passquorum_domain::types::ids::KeyedHash;
 #[must_use]
 pub fn has_second_factor(state: &RealmState, config: &RealmConfig, subject: KeyedHash) -> bool {
     let settings = &config.general.factors;
-    second_factors(settings)
+    settings
+        .second_factors()
         .iter()
         .filter_map(|factor| credential_kind(factor, settings))
         .any(|kind| credentials::has_usable(state, subject, kind))
@@ -45,7 +45,10 @@ pub async fn needs_passcode(ports: &Ports, config: &RealmConfig, name: &LoginNam
     if has_second_factor(&*ports.current_state().await?, config, subject) {
         return Ok(false);
     }
-    if !second_factors(&config.general.factors)
+    if !config
+        .general
+        .factors
+        .second_factors()
         .iter()
         .any(|factor| matches!(factor, Factor::App | Factor::Passkey))
     {

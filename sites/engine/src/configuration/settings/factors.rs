@@ -136,7 +136,7 @@ pub const RECIPIENT_SETTINGS: &[Setting] = &[
     setting(
         "registered_numbers",
         "Prefer the phone number that the user has registered",
-        "",
+        "Without this, only a number in the directory counts, and only if the user cannot write it.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -361,13 +361,6 @@ pub const SECOND_FACTORS: Setting = setting(
     SettingInput::Custom,
 );
 
-pub const FIRST_FACTOR: Setting = setting(
-    "first_factor_needs_passcode",
-    "These roles need a temporary access code for their first registration",
-    "Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.",
-    SettingInput::Checkbox,
-);
-
 pub const REAUTH_INTERVAL: Setting = setting(
     "fresh_for",
     "Require reauthentication after",
@@ -382,20 +375,12 @@ pub const BULK_APPROVAL: Setting = setting(
     SettingInput::Checkbox,
 );
 
-pub const STAFF_LIMITS: &[Setting] = &[
-    setting(
-        "passcode_needs_password",
-        "Administrators and operators cannot use a temporary access code without their password",
-        "Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "max_token_days",
-        "Maximum lifetime of API tokens, in days",
-        "1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.",
-        SettingInput::OptionalNumber,
-    ),
-];
+pub const STAFF_LIMITS: &[Setting] = &[setting(
+    "max_token_days",
+    "Maximum lifetime of API tokens, in days",
+    "1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.",
+    SettingInput::OptionalNumber,
+)];
 
 pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(

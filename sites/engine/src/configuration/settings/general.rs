@@ -22,7 +22,7 @@ pub const NODE_SETTINGS: &[Setting] = &[setting(
 pub const NETWORK_SETTINGS: &[Setting] = &[setting(
     "inside_networks",
     "Company networks",
-    "Such as 10.0.0.0/8. Without a list, every address counts as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor's own IP address, not the load balancer's.",
+    "Such as 10.0.0.0/8. Without a list, only private, link-local and loopback addresses count as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor's own IP address, not the load balancer's.",
     SettingInput::Lines,
 )];
 
@@ -87,37 +87,17 @@ pub const LOCKOUT_SETTINGS: &[Setting] = &[
     setting(
         "reset_after",
         "Reset the counter after",
-        "For a user, counted from the last failure. For an IP address, from the last attempt, or from the first failure if only failures count.",
+        "For a user, counted from the last failure. For an IP address, from the first failure.",
         SettingInput::Seconds,
     ),
 ];
 
-pub const ATTEMPT_SETTINGS: &[Setting] = &[
-    setting(
-        "source_counts_only_failures",
-        "Count only failed attempts per IP address",
-        "An office that shares one address is then limited only by its failed attempts.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "one_password_counter",
-        "Stop wrong passwords before the domain locks the account",
-        "Each user's wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached. The domain can still lock an account, for example after wrong passwords outside passquorum.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "staff_separate_counters",
-        "Protect administrators and operators from lockout attacks",
-        "An attacker's wrong guesses do not block passkeys or recovery codes. Administrators and operators can still use any other method in a browser in which they have passed or registered it.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "staff_max_failures",
-        "Maximum consecutive failures for administrators and operators",
-        "10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.",
-        SettingInput::OptionalNumber,
-    ),
-];
+pub const ATTEMPT_SETTINGS: &[Setting] = &[setting(
+    "staff_max_failures",
+    "Maximum consecutive failures for administrators and operators",
+    "10 to 1000, and 100 by default. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.",
+    SettingInput::OptionalNumber,
+)];
 
 /// Where the leader shows the realm to legacy clients.
 pub const MIRROR_CONTAINER: Setting = setting(

@@ -34,12 +34,6 @@ pub const SAFEGUARD_SETTINGS: &[Setting] = &[
         SettingInput::Checkbox,
     ),
     setting(
-        "exclude_protected",
-        "Exclude protected accounts",
-        "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.",
-        SettingInput::Checkbox,
-    ),
-    setting(
         "allow_smart_card_passwords",
         "Allow passwords for smart-card accounts",
         "Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.",
@@ -47,20 +41,12 @@ pub const SAFEGUARD_SETTINGS: &[Setting] = &[
     ),
 ];
 
-pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[
-    setting(
-        "separate_counters",
-        "Protect users from guessing and lockout attacks",
-        "An attacker's wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "max_failures",
-        "Maximum consecutive failures per method",
-        "10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.",
-        SettingInput::OptionalNumber,
-    ),
-];
+pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[setting(
+    "max_failures",
+    "Maximum consecutive failures per method",
+    "10 to 1000, and 100 by default. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.",
+    SettingInput::OptionalNumber,
+)];
 
 pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
@@ -149,27 +135,15 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     setting(
         "passcode_delay",
         "Delay temporary access codes",
-        "A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.",
+        "A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay. Without a mail server there is no delay.",
         SettingInput::Seconds,
-    ),
-    setting(
-        "objection_link",
-        "“This was not me” link in notifications",
-        "The link blocks the user's self-service for a day, suspends the methods involved and alerts the administrators.",
-        SettingInput::Checkbox,
-    ),
-    setting(
-        "limit_links",
-        "Limit links for a first password",
-        "At most three links a day per account. Each one also sends a notification to the account's mailbox.",
-        SettingInput::Checkbox,
     ),
 ];
 
 pub const PROTECTED_GROUPS: Setting = setting(
     "protected_groups",
-    "Exceptions",
-    "Protected accounts in these groups are not excluded, provided that the policy applies to them. All members count as privileged users.",
+    "Exceptions for protected accounts",
+    "Protected accounts, such as Domain Admins, can use self-service only if they are in one of these groups. All members count as privileged users.",
     SettingInput::Custom,
 );
 

@@ -3,11 +3,13 @@
 use crate::error::AppError;
 use crate::methods::{FactorOwner, credentials};
 use crate::ports::Ports;
+use crate::users::directory_number::{self, NumberTrust};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::{MessageProvider, ProviderParameter};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::UserAttribute;
-use passquorum_domain::types::ids::CredentialId;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_factors::phone::PhoneNumber;
 use passquorum_factors::provider::ProviderVariables;
 use serde::{Deserialize, Serialize};
@@ -28,6 +30,7 @@ pub(super) struct RecipientLookup {
     ports: Ports,
     provider: MessageProvider,
     user: Option<UserRef>,
+    subject: KeyedHash,
     /// The number that takes the place of those in the directory.
     pub(super) number_override: Option<(Option<CredentialId>, String)>,
 }
@@ -44,7 +47,13 @@ impl RecipientLookup {
                 provider.uses_registered_numbers() && PhoneNumber::from_canonical(text, provider).is_ok()
             })
             .map(|(credential, text)| (Some(credential.id), text));
-        Ok(Self { ports, provider: provider.clone(), user: owner.user.cloned(), number_override })
+        Ok(Self {
+            ports,
+            provider: provider.clone(),
+            user: owner.user.cloned(),
+            subject: owner.subject,
+            number_override,
+        })
     }
 
     /// The recipient, or why there is none.
@@ -54,7 +63,8 @@ impl RecipientLookup {
         let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
         attributes.extend(provider.uses(ProviderParameter::Account).then_some(provider.user_attribute));
         attributes.extend(provider.phone_attributes.iter().filter(|_| self.number_override.is_none()));
-        let mut values = BTreeMap::new();
+        let state = self.ports.consensus.local_state();
+        let (mut values, mut writable) = (BTreeMap::new(), BTreeSet::new());
         if !attributes.is_empty() {
             let names = attributes
                 .iter()
@@ -65,8 +75,16 @@ impl RecipientLookup {
                 values
                     .extend(name.as_str().parse::<UserAttribute>().ok().map(|attribute| (attribute, texts)));
             }
+            let with_number =
+                provider.phone_attributes.iter().filter(|attribute| values.contains_key(*attribute));
+            let config = state.config().ok_or(Rejection::NoRealm)?;
+            writable =
+                directory_number::find_writable(config, &*directory, user, with_number.copied().collect())
+                    .await?;
         }
-        Ok(build_recipient(provider, self.number_override.as_ref(), &values))
+        let trust =
+            NumberTrust { ports: &self.ports, state: &state, subject: self.subject, writable: &writable };
+        Ok(build_recipient(provider, self.number_override.as_ref(), &values, &trust))
     }
 }
 
@@ -74,6 +92,7 @@ pub(crate) fn build_recipient(
     provider: &MessageProvider,
     number_override: Option<&(Option<CredentialId>, String)>,
     values: &BTreeMap<UserAttribute, Vec<String>>,
+    trust: &NumberTrust<'_>,
 ) -> Result<ProviderRecipient, String> {
     let mut recipient = ProviderRecipient::default();
     if provider.uses(ProviderParameter::Account) {
@@ -89,7 +108,7 @@ pub(crate) fn build_recipient(
             Some((_, text)) => {
                 PhoneNumber::from_canonical(text, provider).map_err(|error| error.to_string())?
             }
-            None => select_number(provider, values)?,
+            None => select_number(provider, values, trust)?,
         };
         recipient.values.to = number.format(provider.number_format);
         number.extension().clone_into(&mut recipient.values.extension);
@@ -102,11 +121,17 @@ pub(crate) fn build_recipient(
 fn select_number(
     provider: &MessageProvider,
     values: &BTreeMap<UserAttribute, Vec<String>>,
+    trust: &NumberTrust<'_>,
 ) -> Result<PhoneNumber, String> {
     let mut cause = "the user has no phone number".to_owned();
     for attribute in &provider.phone_attributes {
         match values.get(attribute).and_then(|texts| PhoneNumber::first_usable(texts, provider)) {
-            Some(Ok(number)) => return Ok(number),
+            Some(Ok(number)) if trust.accepts(*attribute, &number) => return Ok(number),
+            Some(Ok(_)) => {
+                cause = format!(
+                    "the user may be able to write their {attribute}, and has not registered a number"
+                )
+            }
             Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
             None => {}
         }

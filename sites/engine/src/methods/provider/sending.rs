@@ -6,6 +6,7 @@ use crate::app::App;
 use crate::attempt::{CountedAttempt, limits};
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey, Texts};
+use crate::methods::FactorOwner;
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{IdentityClaim, MethodOutcome};
 use crate::outcomes;
@@ -62,7 +63,8 @@ impl ProviderMethod<'_> {
         to: Option<String>,
     ) -> Result<(), AppError> {
         let attempt = self.check_limits(claim, id).await?;
-        let mut lookup = RecipientLookup::new(claim.owner(), self.0).await?;
+        let user = attempt.as_ref().map_or(claim.user, |attempt| attempt.admit(claim.user));
+        let mut lookup = RecipientLookup::new(FactorOwner { user, ..claim.owner() }, self.0).await?;
         // A mistyped number says nothing about the provider.
         let user = to.is_none().then_some(claim.subject);
         lookup.number_override = to.map(|to| (None, to)).or(lookup.number_override);

@@ -61,6 +61,7 @@ impl ProviderMethod<'_> {
         let is_correct = code.expose().as_bytes().ct_eq(self.derive_code(claim, id)?.expose().as_bytes());
         // A code that was never sent can still be guessed.
         if bool::from(is_correct)
+            && attempt.admit(claim.user).is_some()
             && let Ok(recipient) = self.wait_for_send(claim, id).await?.recipient
         {
             claim.record_success(&attempt).await;
@@ -92,7 +93,12 @@ impl ProviderMethod<'_> {
         let message_id = message.map(|id| id.to_string()).unwrap_or_default();
         let id = claim.exchange_id("code check", &[self.0.name.as_str(), &message_id, code.expose()])?;
         let attempt = claim.count_attempt(Some(GuessableMethod::Provider), &[&id.to_string()]).await?;
-        let check = self.request_code_check(claim, id, message, code);
+        let check = async {
+            match attempt.admit(Some(code)) {
+                Some(code) => self.request_code_check(claim, id, message, code).await,
+                None => Ok(None),
+            }
+        };
         let Some(recipient) = self.with_uniform_failure(claim, check).await? else {
             return claim
                 .record_failure(

@@ -87,7 +87,8 @@ impl Engine {
         });
         match &mut content {
             PageContent::Step { form, proof, .. } => {
-                if !run_config.is_authenticated(progress) && is_closed_to_some(&run_config, progress, visitor)
+                if !run_config.is_authenticated(progress)
+                    && is_closed_to_some(&self.0, &run_config, progress, visitor)
                 {
                     form.notes.push(Paragraph::muted([texts.text("task-inside-for-some")]));
                 }
@@ -152,9 +153,9 @@ fn has_skipped_method_list(run_config: &RunConfig, progress: &RunProgress) -> bo
 }
 
 /// Whether any policy closes the task here. Its users are treated as unknown names, so every name gets the explanation.
-fn is_closed_to_some(run_config: &RunConfig, progress: &RunProgress, visitor: &Visitor) -> bool {
+fn is_closed_to_some(app: &App, run_config: &RunConfig, progress: &RunProgress, visitor: &Visitor) -> bool {
     let config = run_config.config();
-    let location = visitor.location(config);
+    let location = visitor.location(&app.ports, config);
     progress.kind != WorkflowKind::Custom
         && config.policies.iter().filter(|policy| policy.has_allowed_scope()).any(|policy| {
             policy.workflow(progress.kind).is_some_and(|workflow| !policy.is_open(workflow, location))

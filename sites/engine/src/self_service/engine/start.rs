@@ -56,7 +56,7 @@ pub(super) async fn begin_run(
     let now = ports.now();
     check_start_limit(app, &state, config, origin)?;
     app.visitor_addresses.record(ports, config, requested.visitor);
-    let location = requested.visitor.location(config);
+    let location = requested.visitor.location(&app.ports, config);
     // Before the name is looked up, so that every name gets this refusal.
     if task.is_closed_to_all(config, location) {
         audit_not_served(app, origin, name, NotServedReason::TaskClosedOutside).await?;
@@ -92,6 +92,7 @@ pub(super) async fn begin_run(
     Ok(RunProgress {
         kind: workflow.kind,
         has_outside_rules: policy.requires_more(location),
+        name_key: Some(users::decoy_subject(ports, config, name)?),
         name: workflow.name.clone(),
         position: run::first_step_from(&activities, 0),
         plan: Some(plan),
@@ -191,7 +192,7 @@ pub(crate) async fn resolve_user<'c>(
         }));
     };
     let Some(workflow) = task.find_workflow(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
-    if !policy.is_open(workflow, requested.visitor.location(config)) {
+    if !policy.is_open(workflow, requested.visitor.location(&app.ports, config)) {
         return Ok(Err(NotServedReason::TaskClosedOutside));
     }
     let hash = users::subject(&app.ports, matches.user())?;

@@ -17,11 +17,12 @@ use crate::methods::staff_passcode;
 use crate::methods::{DialogueState, IdentityClaim};
 use crate::ports::Ports;
 use crate::users;
+use crate::users::current_password;
 use crate::users::roles::GroupMember;
 use crate::users::{DirectoryMatch, UserMatch};
 use crate::visitor::session::SignInMethod;
 use crate::visitor::{FormData, Visitor};
-use passquorum_domain::authentication::method_attempt::GuessableMethod;
+use passquorum_domain::authentication::method_attempt::{GuessableMethod, NameKeys};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
@@ -77,7 +78,11 @@ pub async fn sign_in(
         Ok(matches) => lockout_policy(&config, matches).await?,
         Err(_) => users::DecoyUser::new(ports, &config, name)?.sign_in_policy(),
     };
-    let claimant = sign_in_claimant(ports, visitor, site, random_uuid(&*ports.entropy), subject, policy)?;
+    let typed = users::decoy_subject(ports, &config, name)?;
+    let claimant = Claimant {
+        name: Some(NameKeys { subject: typed, counter: super::counter_key(ports, site, typed)? }),
+        ..sign_in_claimant(ports, &config, visitor, site, random_uuid(&*ports.entropy), subject, policy)?
+    };
     let user = user.cloned();
     let claim = passcode_claim(app, &config, visitor, claimant, user.as_ref(), &note);
     let passcode = passcode
@@ -111,13 +116,18 @@ pub async fn sign_in(
     let attempt = count.await?;
     // For every account: an unknown name waits for the other domains too, and gets no error page.
     let may_bind = users::is_served_or_staff(&config, matches).await.unwrap_or(true);
-    let refusal = if is_barred {
+    let mut password_doubted_until = None;
+    let refusal = if attempt.admit(Some(record)).is_none() {
+        Some(SignInRefusal::NotUsable)
+    } else if is_barred {
         Some(SignInRefusal::SingleSignOnOnly)
     } else if !may_bind {
         // The limit of attempts ignores this account's PSO, so guesses could lock it in the domain.
         Some(SignInRefusal::NoRole)
     } else {
-        match directory.check_password(record, password).await {
+        let check = current_password::check(ports, &config, &**directory, record, password).await;
+        password_doubted_until = check.as_ref().ok().and_then(|(_, until)| *until);
+        match check.map(|(check, _)| check) {
             // An unknown name gets no bind, so an error page would show that this one exists.
             Err(error) if error.is_server_trouble() => Some(SignInRefusal::DirectoryTrouble),
             Err(error) => return Err(error.into()),
@@ -157,6 +167,7 @@ pub async fn sign_in(
     let mut decision = authorize(ports, &config, site, identified, source).await?;
     if let SignInDecision::Pending(pending) = &mut decision {
         pending.has_used_passcode = passcode.is_some();
+        pending.is_password_doubted = password_doubted_until.is_some();
     }
     Ok(decision)
 }

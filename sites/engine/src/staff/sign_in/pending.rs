@@ -82,6 +82,9 @@ pub struct PendingSignIn {
     /// Whether this sign-in has used an administrator's passcode up. It then rests on that, and must not ask for it again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) has_used_passcode: bool,
+    /// Whether the first proof may have been a replaced password.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_password_doubted: bool,
     /// The language that a program has asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) language: Option<Language>,
@@ -121,6 +124,7 @@ impl PendingSignIn {
             position: DialogueState::default(),
             enrolment: None,
             has_used_passcode: false,
+            is_password_doubted: false,
             language: None,
         }
     }
@@ -248,6 +252,11 @@ impl SignInContext<'_> {
         let config = ports.current_config().await?;
         let Some((factor, _)) = self.available_factors(&config, &pending).await?.into_iter().next() else {
             if self.begin_enrolment(&config, &mut pending, setup_cookie) {
+                if pending.enrolment == Some(EnrolmentStep::Passcode)
+                    && self.has_allowance(&config, &pending).await?
+                {
+                    pending.enrolment = Some(EnrolmentStep::ByAllowance);
+                }
                 return Ok(pending);
             }
             let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-factor"));
@@ -346,9 +355,14 @@ impl SignInContext<'_> {
         let passed = Some(methods::method_id::for_factor(&factor, credential, &claim.config.general.factors));
         let proof = match pending.first.clone() {
             Some(first) => SignInProof { at, second_factor: Some(factor), passed, ..first },
-            None => {
-                SignInProof { at, method: SignInMethod::Passkey, second_factor: None, passed, claimed: None }
-            }
+            None => SignInProof {
+                at,
+                method: SignInMethod::Passkey,
+                second_factor: None,
+                passed,
+                claimed: None,
+                is_excused: false,
+            },
         };
         let note = format!("{}, {proof}", AuditNote::sign_in(&pending.name, self.visitor.origin()));
         let state = ports.current_state().await?;
@@ -407,6 +421,7 @@ impl SignInContext<'_> {
             position: pending.position,
             claimant: sign_in_claimant(
                 &self.app.ports,
+                config,
                 &self.visitor,
                 pending.site,
                 pending.id,

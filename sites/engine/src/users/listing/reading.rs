@@ -2,6 +2,7 @@
 
 use crate::ports::Ports;
 use crate::ports::listings::{ListedAccount, Listing, ListingContent, PackedValues};
+use crate::users::directory_number;
 use crate::users::objects::{self, MembershipQuery};
 use crate::users::stored_profile;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -12,6 +13,7 @@ use passquorum_domain::ports::{
     Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter,
 };
 use passquorum_domain::types::ids::ConnectionId;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::time::Instant;
 
@@ -83,7 +85,7 @@ pub(crate) async fn read_listing(
     // A user who is moved while the list is read may be in it twice.
     accounts.dedup_by_key(|account| account.guid);
     accounts.shrink_to_fit();
-    Ok(Listing {
+    let mut listing = Listing {
         connection: connection.clone(),
         content,
         listed_at,
@@ -93,7 +95,22 @@ pub(crate) async fn read_listing(
         present,
         objects: [groups, ous].concat(),
         accounts,
-    })
+        writable: BTreeSet::new(),
+    };
+    if let Some(config) = ports.local_config() {
+        let attributes = directory_number::attributes(&config);
+        let has_number = |account: &ListedAccount| {
+            attributes.iter().any(|attribute| account.values.get(attribute.name()).is_some())
+        };
+        if let Some(account) =
+            listing.accounts.iter().find(|account| !account.is_protected && has_number(account))
+        {
+            listing.writable =
+                directory_number::find_writable(&config, directory, &listing.user(account), attributes)
+                    .await?;
+        }
+    }
+    Ok(listing)
 }
 
 struct AccountReader<'a> {

@@ -60,6 +60,9 @@ pub struct SignInProof {
     pub passed: Option<MethodId>,
     /// The groups that the issuer claimed, if it decides about roles.
     pub claimed: Option<Vec<GroupHash>>,
+    /// Whether it came through an API token that needs no second factor since the upgrade.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_excused: bool,
 }
 
 /// What identified a member of staff.
@@ -148,9 +151,9 @@ impl StaffSession {
 
     /// A passkey counts as two factors, since its device has verified the user.
     pub fn has_second_factor(&self) -> bool {
-        self.proof
-            .as_ref()
-            .is_some_and(|proof| proof.second_factor.is_some() || proof.method == SignInMethod::Passkey)
+        self.proof.as_ref().is_some_and(|proof| {
+            proof.second_factor.is_some() || proof.is_excused || proof.method == SignInMethod::Passkey
+        })
     }
 
     /// Whether the user has proved who they are within this span.

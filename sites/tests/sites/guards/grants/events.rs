@@ -11,7 +11,6 @@ use crate::helpdesk_tasks::by_method::subject;
 use crate::sign_in::second_factor::group;
 use crate::staff::{location, sign_in};
 use passquorum_domain::authentication::credential::CredentialKind::{self, App, RecoveryCodes};
-use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::time::Span;
 use serde_json::json;
@@ -194,10 +193,7 @@ async fn confirm_by_app(scene: &Scene, person: Person) -> Browser {
 async fn register_again(scene: &Scene, person: Person) {
     let response =
         json_of(&assert_ok(scene.api("methods/passcode", json!({ "name": person.account() })).await));
-    let mut browser = scene.browser();
-    start(&mut browser, "use-passcode", person.account()).await;
-    assert_ok(browser.post(STEP, &[("passcode", response["passcode"].as_str().unwrap())]).await);
-    scene.register(person, &mut browser).await;
+    scene.register_at_sign_in(person, response["passcode"].as_str().unwrap()).await;
 }
 
 async fn run_bulk_task(scene: &Scene, person: Person, measures: &[(&str, &str)]) {
@@ -207,8 +203,8 @@ async fn run_bulk_task(scene: &Scene, person: Person, measures: &[(&str, &str)])
 }
 
 fn is_locked(scene: &Scene, person: Person) -> bool {
-    let target = AttemptTarget::User(subject(&scene.world, person.account()));
-    scene.world.consensus.state().locked_until(target, scene.world.clock.now()).is_some()
+    let subject = subject(&scene.world, person.account());
+    scene.world.consensus.state().latest_lock_end(subject, scene.world.clock.now()).is_some()
 }
 
 /// Staff leave the session in which they gave the grant, or another one if that is under test. Others leave a second task.

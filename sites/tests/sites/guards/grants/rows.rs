@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 
 const CALL_PATH: &str = "/self-service/call";
 const LINK_PATH: &str = "/self-service/first-password";
-const FACTOR_PATH: &str = "/helpdesk/sign-in/factor";
+pub(super) const FACTOR_PATH: &str = "/helpdesk/sign-in/factor";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Entrance {

@@ -3,15 +3,18 @@
 //! Everybody but the new employee has recovery codes and an app, both eight days old. Grants rest on the codes. The app is for
 //! whatever a person does afterwards.
 
+use super::rows::FACTOR_PATH;
 use super::tokens;
 use crate::browser::{Browser, Page, STEP, start};
 use crate::daily_tasks::{hire, send_all};
 use crate::factors::{add_app, add_codes, reset};
+use crate::factors::{code, shown};
 use crate::fakes::{FakeUser, World};
 use crate::guards::{edit_policy, set_steps};
 use crate::helpdesk_tasks::by_method::{by_factors, next_code, subject, take_methods};
 use crate::notify::{enable_email, letters};
 use crate::sign_in::second_factor::{configure, group};
+use crate::staff::sign_in;
 use axum::Router;
 use axum::body::Body;
 use http::Request;
@@ -223,6 +226,18 @@ impl Scene {
         let app = Rc::new(add_app(&self.world, browser, 0).await);
         let codes = add_codes(browser).await;
         self.methods.borrow_mut().insert(person, Methods { app, codes });
+    }
+
+    pub(super) async fn register_at_sign_in(&self, person: Person, passcode: &str) {
+        let mut browser = self.browser();
+        sign_in(&mut browser, "helpdesk", person.account(), &self.password(person)).await;
+        browser.get(FACTOR_PATH).await;
+        let page = browser.post(FACTOR_PATH, &[("passcode", passcode)]).await;
+        let app = Rc::new(TotpKey::parse(shown(&page)).unwrap());
+        let page = browser.post(FACTOR_PATH, &[("code", &code(&self.world, &app, 0))]).await;
+        let codes = shown(&page).lines().map(str::to_owned).collect();
+        self.methods.borrow_mut().insert(person, Methods { app, codes });
+        self.world.clock.forward(Span::seconds(30));
     }
 
     pub(super) async fn change_password(&self, person: Person, new: &str) {

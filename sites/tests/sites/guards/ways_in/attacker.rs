@@ -70,6 +70,16 @@ pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: 
     attacker.take_over().await
 }
 
+/// Whether the attacker sets the victim's password by a reset or by a change.
+pub(super) async fn resets_or_changes(testbed: &Testbed, scenario: &Scenario) -> bool {
+    let original = testbed.user(Person::Victim).password;
+    let mut attacker = Attacker::new(testbed, scenario, Person::Victim, CredentialSecrets::default());
+    if !attacker.take_over().await && attacker.holds("password") {
+        attacker.change_password("change-password").await;
+    }
+    testbed.user(Person::Victim).password != original
+}
+
 struct Attacker<'t> {
     testbed: &'t Testbed,
     target: Person,

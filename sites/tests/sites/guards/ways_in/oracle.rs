@@ -1,9 +1,7 @@
 //! Plays a scenario, and compares the result with the analysis of the ways in.
 
 use super::attacker::{LAST_PAGES, attack};
-use super::scenario::{
-    CredentialHistory, Person, PolicyDesign, STAFF_ASSETS, Scenario, Tactic, VictimStanding,
-};
+use super::scenario::{CredentialHistory, Person, PolicyDesign, STAFF_ASSETS, Scenario, VictimStanding};
 use super::testbed::Testbed;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
@@ -55,10 +53,6 @@ async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
     assets.retain(|asset| !is_privileged || !STAFF_ASSETS.contains(asset));
     let has_nothing = assets.is_empty();
     assets.extend(scenario.assets.get(&AttackAsset::InsideAccess));
-    // The analysis says that it cannot know whether a password writes the number.
-    if scenario.tactics.contains(&Tactic::TextMessages) && assets.contains(&AttackAsset::Password) {
-        assets.insert(AttackAsset::PhoneNumber);
-    }
     let prediction = predict(&testbed, scenario, &assets).await;
     match (attack(&testbed, scenario, secrets).await, prediction.way) {
         (true, _) if is_privileged && has_nothing => Err(Violation::Escalation),

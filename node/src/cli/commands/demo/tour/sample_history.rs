@@ -30,7 +30,7 @@ const RECORD_DETAIL: &str = "Sample data";
 /// How the logon name of a sample user begins.
 pub(super) const SAMPLE_USER_PREFIX: &str = "sample";
 
-/// The key of alice's authenticator app. It is public, like the demo's passwords.
+/// The key of the authenticator app that alice, hugo and ada share. It is public, like the demo's passwords.
 pub(super) fn app_key() -> totp::TotpKey {
     totp::TotpKey::new(b"the sample app of the tour......")
 }
@@ -84,8 +84,8 @@ impl<'a> SampleHistory<'a> {
         };
         let samples = subjects(SAMPLE_USER_PREFIX)?;
         let operators = subjects("hugo")?;
-        for alice in subjects("alice")? {
-            self.add_credential(alice, CredentialKind::App, app_key()).await?;
+        for owner in [subjects("alice")?, subjects("hugo")?, subjects("ada")?].concat() {
+            self.add_credential(owner, CredentialKind::App, app_key()).await?;
         }
         let mut registered = Vec::new();
         for user in samples {

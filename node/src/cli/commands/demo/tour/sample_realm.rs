@@ -75,16 +75,11 @@ fn build_seed(passwords_set: Timestamp) -> DemoSeed {
 fn build_config(port: u16, smtp_port: u16) -> Result<RealmConfig, CliError> {
     let (mut config, _) = realm::build_config()?;
     for policy in &mut config.policies {
-        PolicyPreset::Standard.apply(policy, true);
-        policy.safeguards.verify_by_number = true;
-        policy.safeguards.objection_link = true;
-        policy.helpdesk.tasks.extend([
-            HelpdeskTask::ForceChange,
-            HelpdeskTask::EnableAccount,
-            HelpdeskTask::RemoveMethod,
-        ]);
+        PolicyPreset::Standard.set_up(policy, true);
+        policy.helpdesk.tasks.extend([HelpdeskTask::ForceChange, HelpdeskTask::EnableAccount]);
     }
     config.general.factors.sites = vec![format!("https://localhost:{port}").parse()?];
+    config.general.factors.require_second_factor();
     let server = |host: &str| SmtpServer {
         host: host.to_owned(),
         port: smtp_port,

@@ -30,7 +30,7 @@ pub(crate) fn exposed_locations(
 
 fn protects_staff(config: &RealmConfig) -> bool {
     let staff = &config.general.factors.staff;
-    staff.first_factor_needs_passcode
+    staff.guards_first_factor()
         && [StaffRole::Full, StaffRole::Helpdesk].iter().all(|role| staff.second_factor_roles.contains(role))
 }
 

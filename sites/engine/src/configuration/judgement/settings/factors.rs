@@ -1,6 +1,7 @@
 //! The harmful changes of the services behind methods, and of the sign-in of staff.
 
 use super::Comparison;
+use super::LOSES_PROTECTION;
 use super::rules::*;
 use super::workflows::EASIER_CODES;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -96,12 +97,12 @@ declare! {
         second_factor_roles: warn(loses, "A role no longer needs a second factor");
         second_factors: warn(|before: &Vec<_>, after| !before.is_empty() && gains(before, after), WEAKER_SIGN_IN);
         first_factor_needs_passcode:
-            warn(turned_off, "The password alone registers the second factor of an administrator or operator");
+            warn(turned_off, LOSES_PROTECTION);
         passkeys: warn(turned_on, WEAKER_SIGN_IN);
         fresh_for: warn(higher, "The Admin site asks for reauthentication less often");
         bulk_approval: warn(turned_off, "Bulk tasks no longer need a second administrator");
         passcode_needs_password:
-            warn(turned_off, "Administrators and operators can use a temporary access code without their password");
+            warn(turned_off, LOSES_PROTECTION);
         max_token_days: warn(limit_raised, "New API tokens can last longer");
     }
 }

@@ -1,6 +1,7 @@
 //! The harmful changes of the general settings.
 
 use super::Comparison;
+use super::LOSES_PROTECTION;
 use super::policies::other_url;
 use super::rules::*;
 use passquorum_domain::config::attempts::AttemptSettings;
@@ -17,7 +18,6 @@ use passquorum_domain::types::address::IpNetwork;
 use passquorum_domain::webhook::{EventGroup, Webhook};
 use std::collections::{BTreeMap, BTreeSet};
 
-const LOCKOUT_ATTACKS: &str = "A stranger's guesses can lock more people out";
 const MORE_SHOWN: &str = "Visitors can see more about users";
 const OTHER_LOGON_NAME: &str = "Users must enter another name";
 const OTHER_RECEIVER: &str = "Audit records go to another receiver";
@@ -161,9 +161,9 @@ declare! {
         clear_text: warn(turned_on, "The history is sent without encryption");
     }
     AttemptSettings {
-        source_counts_only_failures: warn(turned_off, LOCKOUT_ATTACKS);
-        one_password_counter: warn(turned_off, LOCKOUT_ATTACKS);
-        staff_separate_counters: warn(turned_off, LOCKOUT_ATTACKS);
+        source_counts_only_failures: warn(turned_off, LOSES_PROTECTION);
+        one_password_counter: warn(turned_off, LOSES_PROTECTION);
+        staff_separate_counters: warn(turned_off, LOSES_PROTECTION);
         staff_max_failures: warn(limit_raised, "The sign-in of administrators and operators allows more guesses");
     }
     LanguageSettings {

@@ -1,10 +1,11 @@
 //! The harmful changes of connections, roles and management policies.
 
+use super::LOSES_PROTECTION;
 use super::rules::*;
 use super::workflows::{FEWER_METHODS, NEW_METHOD, OFFLINE_RESET, SCRIPT};
 use super::{Comparison, passwords};
 use crate::configuration::role::Role;
-use crate::configuration::safeguards::{Safeguard, always_needs_approval};
+use crate::configuration::safeguards::Safeguard;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -160,10 +161,10 @@ declare! {
         questions_until: other_last_day;
     }
     Safeguards {
-        exclude_protected: counted, warn(turned_off, "Protected accounts are no longer excluded");
+        exclude_protected: counted, warn(turned_off, LOSES_PROTECTION);
         protected_groups: counted, warn_of_added("More protected accounts can use self-service");
         require_notification: counted, warn(turned_off, "A password can be reset without a notification");
-        separate_counters: warn(turned_off, "A stranger's guesses can lock users out");
+        separate_counters: warn(turned_off, LOSES_PROTECTION);
         max_failures: warn(limit_raised, MORE_GUESSES);
         registration_inside_only:
             warn(turned_off, "The password alone registers a first method from outside the company network");
@@ -181,8 +182,8 @@ declare! {
             warn(|before: &BTreeSet<_>, after| !before.is_empty() && gains(before, after), "More people can approve");
         send_passcodes: warn(turned_off, "Operators see temporary access codes");
         passcode_delay: warn(lower, "Temporary access codes work sooner");
-        objection_link: warn(turned_off, "Notifications lose the link “This was not me”");
-        limit_links: warn(turned_off, "Links for a first password are no longer limited");
+        objection_link: warn(turned_off, LOSES_PROTECTION);
+        limit_links: warn(turned_off, LOSES_PROTECTION);
         allow_smart_card_passwords: counted, warn(turned_on, "Smart-card accounts can get a password");
     }
     FirstPasswordSettings {
@@ -230,7 +231,7 @@ fn weaker_policies<T>(_: &T, _: &T, comparison: &mut Comparison<'_>) {
     let current = &comparison.current.policies;
     for (policy, before) in pair(&comparison.next.policies, current) {
         comparison.within(policy.label(), |comparison| match before {
-            Some(before) if always_needs_approval(before) && !always_needs_approval(policy) => {
+            Some(before) if before.always_needs_approval() && !policy.always_needs_approval() => {
                 comparison.warn("A reset by the helpdesk no longer needs approval every time");
             }
             Some(_) => {}

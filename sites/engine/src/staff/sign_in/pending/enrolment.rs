@@ -1,15 +1,18 @@
 //! A member of staff registers a factor during their sign-in. It then counts as their second factor.
 //!
-//! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser. A sign-in
-//! registers one factor, and recovery codes for a user who has no usable ones.
+//! Invariant: registration follows a first proof, and an administrator's passcode, the set-up in the same browser or the upgrade's
+//! allowance. A sign-in registers one factor, and recovery codes for a user who has no usable ones.
 
 use super::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, expired_error};
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::methods::staff_passcode::StaffPasscode;
 use crate::methods::{self, MethodDialogue, MethodOutcome, credential_kind, credentials};
+use crate::notify::alerts;
 use crate::ports::Ports;
 use crate::staff::sign_in::session_check::find_member;
+use crate::users;
 use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie, StaffSession};
 use crate::visitor::step_form::StepForm;
@@ -17,19 +20,30 @@ use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::{GrantKind, Party};
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
 
 /// Long enough to install an app.
 const SETUP_ENROLMENT_TTL: Span = Span::hours(1);
+const ALLOWANCE_ALERT: &str = "An administrator or operator has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.";
 const REGISTRABLE_FACTORS: [Factor; 2] = [Factor::App, Factor::Passkey];
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum EnrolmentStep {
     Passcode,
     Registration,
+    /// A registration that the upgrade's allowance permits. Each request checks that again.
+    ByAllowance,
+}
+
+impl PendingSignIn {
+    fn is_registering(&self) -> bool {
+        matches!(self.enrolment, Some(EnrolmentStep::Registration | EnrolmentStep::ByAllowance))
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -85,6 +99,30 @@ impl SignInContext<'_> {
         true
     }
 
+    /// Whether the user may register without a passcode, since none of their roles needed a second factor before the upgrade.
+    pub(super) async fn has_allowance(
+        &self,
+        config: &RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<bool, AppError> {
+        let ports = &self.app.ports;
+        let state = ports.current_state().await?;
+        let (Some(allowance), Some(user)) = (state.staff_allowance(ports.now()), &pending.user) else {
+            return Ok(false);
+        };
+        if pending.is_password_doubted
+            || state.ever_had_factor(pending.subject)
+            || state.has_open_objection(pending.subject, ports.now())
+            || self.visitor.location(ports, config) == Location::Outside
+        {
+            return Ok(false);
+        }
+        let mut earlier = config.clone();
+        earlier.general.factors.staff.second_factor_roles.retain(|role| !allowance.roles.contains(role));
+        let Some(matches) = users::find_by_ref(ports, config, user).await? else { return Ok(false) };
+        Ok(users::standing::assess(&earlier, &matches).await?.standing.second_factors(&earlier).is_empty())
+    }
+
     fn enrolment_dialogue<'c>(
         &self,
         config: &'c RealmConfig,
@@ -92,7 +130,7 @@ impl SignInContext<'_> {
     ) -> Result<Box<dyn MethodDialogue + 'c>, AppError> {
         let factor = pending.factor(config)?;
         let settings = &config.general.factors;
-        if pending.enrolment != Some(EnrolmentStep::Registration) {
+        if !pending.is_registering() {
             return Ok(Box::new(StaffPasscode));
         }
         let kind = credential_kind(&factor, settings)
@@ -189,7 +227,7 @@ impl SignInContext<'_> {
             .build_form(&self.identity_claim(config, pending, &factor)?)
             .await?;
         let mut others = self.registrable_factors(config, pending);
-        others.retain(|other| *other != factor && pending.enrolment == Some(EnrolmentStep::Registration));
+        others.retain(|other| *other != factor && pending.is_registering());
         let with_label = |other: Factor| {
             let label = if other == Factor::App {
                 self.texts.text("add-app")
@@ -214,14 +252,23 @@ impl SignInContext<'_> {
     ) -> Result<FactorOutcome, AppError> {
         let factor = pending.factor(config)?;
         // The same form may come again if its response was lost. It adds nothing.
-        if self.enrolled_factor(config, &pending).await?.is_some_and(|enrolled| enrolled != factor) {
+        let enrolled = self.enrolled_factor(config, &pending).await?;
+        let uses_allowance = enrolled.is_none() && pending.enrolment == Some(EnrolmentStep::ByAllowance);
+        if enrolled.is_some_and(|enrolled| enrolled != factor)
+            || (uses_allowance && !Box::pin(self.has_allowance(config, &pending)).await?)
+        {
             return Err(expired_error());
         }
         let claim = self.identity_claim(config, &pending, &factor)?;
         let outcome = methods::submit(&*self.enrolment_dialogue(config, &pending)?, &claim, form).await?;
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
-            MethodOutcome::Done(credential) if pending.enrolment == Some(EnrolmentStep::Registration) => {
+            MethodOutcome::Done(credential) if pending.is_registering() => {
+                if uses_allowance {
+                    let note = AuditNote::sign_in(&pending.name, self.visitor.origin());
+                    alerts::report(&self.app.ports, &Actor::User(pending.subject), ALLOWANCE_ALERT, &note)
+                        .await;
+                }
                 let has_codes = Box::pin(self.add_recovery_codes(config, &pending)).await?;
                 let session = self.finish(&pending, &claim, factor, credential).await?;
                 if has_codes {

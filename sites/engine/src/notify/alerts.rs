@@ -20,7 +20,7 @@ pub async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
 }
 
 /// The addresses from before and after a change.
-pub(super) fn recipients(before: &RealmConfig, after: &RealmConfig) -> Vec<EmailAddress> {
+pub(crate) fn recipients(before: &RealmConfig, after: &RealmConfig) -> Vec<EmailAddress> {
     let removed = addresses(before).iter().filter(|address| !addresses(after).contains(address));
     addresses(after).iter().chain(removed).cloned().collect()
 }
@@ -29,7 +29,7 @@ fn addresses(config: &RealmConfig) -> &[EmailAddress] {
     config.general.email.as_ref().map(|email| email.administrators.as_slice()).unwrap_or_default()
 }
 
-pub(super) async fn send(
+pub(crate) async fn send(
     ports: &Ports,
     config: &RealmConfig,
     recipients: &[EmailAddress],

@@ -1,0 +1,158 @@
+//! Finalises an upgrade: shows what the raise to the next feature level changes, has it made, and records whom it must not stop.
+
+mod kept_users;
+mod outside;
+
+use super::safeguards::Safeguard;
+use crate::error::AppError;
+use crate::notify::alerts;
+use crate::ports::Ports;
+use kept_users::KeptUsers;
+use passquorum_domain::config::{ObjectDifference, RealmConfig, diff_configs};
+use passquorum_domain::ports::MembershipError;
+use passquorum_domain::state::allowance::RealmAllowance;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::Revision;
+use passquorum_domain::types::utc;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct FinaliseRequest {
+    pub dry_run: bool,
+    /// Go on although recent visitors become outside.
+    pub accept_outside: bool,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct FinaliseResponse {
+    /// The realm's level now.
+    pub level: FeatureLevel,
+    /// The revision in force now.
+    pub revision: Revision,
+    pub differences: Vec<ObjectDifference>,
+    /// What the realm keeps allowing, and what stays off.
+    pub notes: Vec<String>,
+    /// The protected accounts that keep self-service.
+    pub protected_accounts: BTreeSet<String>,
+    /// The recent visitors who become outside.
+    pub outside: Vec<String>,
+}
+
+pub enum FinaliseError {
+    Raise(MembershipError),
+    Failed(AppError),
+}
+
+impl From<AppError> for FinaliseError {
+    fn from(error: AppError) -> Self {
+        Self::Failed(error)
+    }
+}
+
+/// After a failure, a second call does what is left.
+pub async fn finalise(
+    ports: &Ports,
+    actor: &Actor,
+    request: &FinaliseRequest,
+) -> Result<FinaliseResponse, FinaliseError> {
+    let refuse = |reasons: String| FinaliseError::Raise(MembershipError::NotReady(reasons));
+    let blockers = ports.upgrades.upgrade_status().await.map_err(FinaliseError::Raise)?.blockers();
+    if !blockers.is_empty() && !request.dry_run {
+        return Err(refuse(blockers.join("; ")));
+    }
+    let state = ports.current_state().await?;
+    let config = state.config().ok_or(AppError::from(Rejection::NoRealm))?;
+    let mut response =
+        FinaliseResponse { level: state.level(), revision: config.revision, ..FinaliseResponse::default() };
+    let is_raised = state.level().has_safe_defaults();
+    if is_raised && !state.awaits_allowances() {
+        return Ok(response);
+    }
+    if !is_raised {
+        response.outside = outside::describe(ports, &state, config);
+    }
+    if !(response.outside.is_empty() || request.accept_outside || request.dry_run) {
+        return Err(refuse(format!(
+            "nothing was changed, because some visitors would count as outside the company network. {} To go on anyway, add --accept-outside",
+            response.outside.join(" ")
+        )));
+    }
+
+    let allowance = if is_raised { state.allowance().cloned() } else { state.plan_allowance(ports.now()) };
+    let users = match allowance.as_ref().filter(|allowance| allowance.awaits_users) {
+        Some(allowance) => Box::pin(KeptUsers::find(ports, config, allowance)).await?,
+        None => KeptUsers::default(),
+    };
+    let mut next = if is_raised { RealmConfig::clone(config) } else { config.with_safe_defaults() };
+    if !request.dry_run {
+        response.level =
+            ports.upgrades.finalise_upgrade(actor.clone()).await.map_err(FinaliseError::Raise)?;
+        let raised = ports.current_state().await?;
+        if raised.awaits_allowances() {
+            users.commit(ports, actor).await?;
+        }
+        next = raised.config().map_or(next, |config| RealmConfig::clone(config));
+        response.revision = next.revision;
+    }
+    response.differences = diff_configs(config, &next);
+    response.notes = describe_choices(&next)
+        .into_iter()
+        .chain(allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users)))
+        .collect();
+    response.protected_accounts = users.protected_names;
+    if request.dry_run {
+        response.notes.extend(blockers);
+    } else {
+        let text = format!(
+            "The upgrade is finalised, and has turned safeguards on.\n\n{}",
+            response.notes.join("\n\n")
+        );
+        alerts::report(ports, actor, &text, &format!("revision {}", response.revision)).await;
+    }
+    Ok(response)
+}
+
+fn describe_choices(config: &RealmConfig) -> Option<String> {
+    let off =
+        Safeguard::ALL.into_iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config));
+    let names: Vec<_> = off.map(|safeguard| safeguard.name).collect();
+    (!names.is_empty() && !config.policies.is_empty()).then(|| {
+        format!(
+            "These safeguards stay off as this realm's choice, because they would stop somebody: {}. To review them, run passquorum config safeguards --apply.",
+            names.join(", ")
+        )
+    })
+}
+
+fn describe_allowance(allowance: &RealmAllowance, config: &RealmConfig, users: &KeptUsers) -> Vec<String> {
+    let until = utc::format(allowance.until);
+    let mut notes = Vec::new();
+    if !allowance.roles.is_disjoint(&config.general.factors.staff.second_factor_roles) {
+        notes.push(format!(
+            "Administrators and operators need a second factor. Until {until}, those who never had a strong method register one at their sign-in, with their password, on the company network. Others need passquorum user passcode USER."
+        ));
+    }
+    let counts = [
+        (
+            allowance.tokens.len(),
+            format!("API tokens through which operators sign in without a second factor until {until}"),
+        ),
+        (
+            users.protected_names.len(),
+            "Protected accounts that keep self-service, because they have registered".to_owned(),
+        ),
+        (
+            users.count_with_number(),
+            "Users whose phone number in the directory goes on counting while it stays the same".to_owned(),
+        ),
+    ];
+    notes.extend(
+        counts.into_iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{what}: {count}.")),
+    );
+    notes
+}

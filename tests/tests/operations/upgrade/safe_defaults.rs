@@ -1,0 +1,33 @@
+//! Until the upgrade is finalised, both releases read an absent safeguard as off, and count attempts alike.
+
+use super::{Site, words};
+use passquorum_tests::rig::https::{self, Trust};
+use serde_json::json;
+
+pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64) {
+    let nodes = [(&site.new, new), (&site.old, old)];
+    let before = site.json(new, &words("config show")).await;
+    let plan = site.json(new, &words("upgrade finalise --dry-run --json")).await;
+    assert_ne!(plan["differences"], json!([]), "{plan}");
+    for (writer, node) in nodes {
+        let tree = site.folder.path().join(format!("tree-{node}")).display().to_string();
+        site.run_cli(writer, node, &["config", "export", "--tree", &tree]).await.unwrap();
+        for (reader, node) in nodes {
+            site.run_cli(reader, node, &["config", "apply", &tree]).await.unwrap();
+        }
+    }
+    assert_eq!(site.json(new, &words("config show")).await, before);
+
+    site.run_cli(&site.old, old, &words("config safeguards --apply --only guess-limits --yes"))
+        .await
+        .unwrap();
+    let client = https::client(Trust::Anyone).unwrap();
+    for (node, left) in [(new, "4 attempts"), (old, "3 attempts"), (new, "2 attempts")] {
+        let turn = site
+            .post(&client, node, "/workflows/run", &json!({ "workflow": "register", "name": "carol" }))
+            .await;
+        let guess = json!({ "run": turn["run"], "fields": { "password": "A-Wrong-Guess" } });
+        let problems = site.post(&client, node, "/workflows/step", &guess).await["problems"].to_string();
+        assert!(problems.contains(left), "node {node}: {problems}");
+    }
+}
