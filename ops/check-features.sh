@@ -17,8 +17,8 @@ export CARGO_TARGET_DIR=$PWD/target/features
 # The macros and the C code of dependencies are taken from the tests' build.
 if [[ ! -d target/features && -d target/debug ]]; then
     mkdir -p target/features/debug
-    cp --archive --link target/debug/{deps,build,.fingerprint} target/features/debug
-    find target/features/debug -mindepth 2 -maxdepth 2 -name '*passquorum*' -exec rm -rf {} +
+    cp --archive --link target/debug/build target/features/debug
+    rm -rf target/features/debug/build/passquorum*
 fi
 
 cargo check --quiet --locked --package=passquorum{,-agent,-check,-linux,-pam,-window}

@@ -2,7 +2,7 @@
 # Runs ESLint, Ruff and ShellCheck on the JavaScript, Python and shell files, committed or not, and tsc and mypy on those that are
 # no test. A test is a file below a folder named `tests`. The files of ops/lint/exempt.txt are skipped. ansible-lint checks ops/ansible.
 #
-# It needs no root, but packages of ops/rig/install.sh. The first run installs the versions that ops/lint pins into target/lint.
+# It needs no root, but Node.js 26 and packages of ops/rig/install.sh. The first run installs the versions that ops/lint pins into target/lint.
 # actionlint checks the GitHub workflows. Debian has no package of it: without micromamba it is left out, and the output says so.
 set -euo pipefail
 
@@ -13,12 +13,16 @@ if (($# != 0)); then
     echo "usage: ops/lint-scripts.sh" >&2
     exit 64
 fi
-for program in git jq node npm python3 shellcheck; do
+for program in git jq python3 shellcheck; do
     if ! command -v "$program" >/dev/null; then
         echo "ops/lint-scripts.sh: $program is not installed; run ops/rig/install.sh as root" >&2
         exit 1
     fi
 done
+if ! command -v npm >/dev/null; then
+    echo "ops/lint-scripts.sh: Node.js is not installed; install Node.js 26 with npm" >&2
+    exit 1
+fi
 
 pins=$(cat "$config"/{package.json,package-lock.json,requirements.txt} | sha256sum)
 if [[ $(cat "$tools/installed" 2>/dev/null) != "$pins" ]]; then
@@ -26,7 +30,7 @@ if [[ $(cat "$tools/installed" 2>/dev/null) != "$pins" ]]; then
     rm -rf "$tools"
     mkdir -p "$tools"
     cp "$config"/{package.json,package-lock.json} "$tools"
-    (cd "$tools" && npm ci --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel error >/dev/null)
+    (cd "$tools" && npm ci --engine-strict --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel error >/dev/null)
     python3 -m venv "$tools/python"
     "$tools/python/bin/pip" install --quiet --disable-pip-version-check --no-compile --no-deps --only-binary :all: \
         --requirement "$config/requirements.txt"

@@ -25,13 +25,10 @@ mkdir -p "$here/source" "$here/target/debug"
 git archive "$commit" | tar --extract --directory "$here/source"
 # What both releases depend on is built once. The project's own crates have the same names in both trees, so their
 # files are left out: a link that was written through would change the products of this release.
-for part in deps build .fingerprint; do
-    if [[ -d target/debug/$part ]]; then
-        cp --archive --link "target/debug/$part" "$here/target/debug/$part"
-    fi
-done
-find "$here/target/debug" -mindepth 2 -maxdepth 2 \
-    \( -name '*passquorum*' -o -name 'simulate*' -o -name 'libpassquorum*' \) -exec rm -rf {} +
+if [[ -d target/debug/build ]]; then
+    cp --archive --link target/debug/build "$here/target/debug"
+    rm -rf "$here"/target/debug/build/passquorum*
+fi
 # It was looked at when it was released.
 unset RUSTC_WORKSPACE_WRAPPER
 # With an example among what is built, cargo gives dependencies the features that they have in tests, and takes those

@@ -5,11 +5,10 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { fileURLToPath } from "node:url";
 import { runInNewContext } from "node:vm";
 import { brotliCompressSync, brotliDecompressSync, gunzipSync, gzipSync } from "node:zlib";
 
-process.chdir(fileURLToPath(new URL("../sites/static", import.meta.url)));
+process.chdir(`${import.meta.dirname}/../sites/static`);
 
 /**
  * The notation of zxcvbn-ts: a capital letter says how many characters a word shares with the one before it.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the project's checks, from a fresh Debian 12 machine with a Rust toolchain. Ends with the time of each step, the slowest tests
+# Runs the project's checks, from a fresh Debian 12 machine with Rust and Node.js. Ends with the time of each step, the slowest tests
 # and the failed ones. Needs root for the rig. docs/testing.md describes the suites.
 #
 #   ops/test.sh             the standard suites, as continuous integration does

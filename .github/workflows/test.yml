@@ -55,6 +55,9 @@ jobs:
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - name: Cache the previous release's program
         uses: actions/cache@v5
         with:

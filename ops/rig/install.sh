@@ -44,8 +44,6 @@ packages=(
     shellcheck python3-venv                                               # to lint the scripts
     "$@"
 )
-# Other builds of Node.js bring their own npm, and conflict with Debian's.
-command -v npm >/dev/null || packages+=(nodejs npm)
 
 missing=()
 for package in "${packages[@]}"; do

@@ -163,7 +163,7 @@ impl StaffRoute {
         }
         let mut params = Vec::new();
         for (pattern, actual) in pattern.zip(actual) {
-            match pattern.strip_prefix('{').and_then(|pattern| pattern.strip_suffix('}')) {
+            match pattern.strip_circumfix('{', '}') {
                 Some(name) => params.push((name, actual)),
                 None if pattern == actual => {}
                 None => return None,

@@ -46,8 +46,8 @@ impl CellsDigest {
     #[must_use]
     pub fn to_bytes(self) -> [u8; 32] {
         let mut bytes = [0; 32];
-        for (chunk, lane) in bytes.chunks_exact_mut(8).zip(self.0) {
-            chunk.copy_from_slice(&lane.to_be_bytes());
+        for (chunk, lane) in bytes.as_chunks_mut().0.iter_mut().zip(self.0) {
+            *chunk = lane.to_be_bytes();
         }
         bytes
     }
@@ -75,8 +75,8 @@ fn hash_cell(key: &[u8], value: &[u8]) -> [u64; 4] {
 
 fn split_lanes(bytes: &[u8; 32]) -> [u64; 4] {
     let mut lanes = [0; 4];
-    for (lane, chunk) in lanes.iter_mut().zip(bytes.chunks_exact(8)) {
-        *lane = chunk.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
+    for (lane, chunk) in lanes.iter_mut().zip(bytes.as_chunks().0) {
+        *lane = u64::from_be_bytes(*chunk);
     }
     lanes
 }

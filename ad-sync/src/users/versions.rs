@@ -150,7 +150,7 @@ fn parse_version(vector: &[u8], AttributeNumber(number): AttributeNumber) -> Opt
     if form != 1 || count.checked_mul(STAMP_LEN) != Some(stamps.len()) {
         return None;
     }
-    let found = stamps.chunks_exact(STAMP_LEN).find(|stamp| word(stamp, 0) == Some(number));
+    let found = stamps.as_chunks::<STAMP_LEN>().0.iter().find(|stamp| word(*stamp, 0) == Some(number));
     found.map_or(Some(0), |stamp| word(stamp, 4))
 }
 

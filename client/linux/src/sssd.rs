@@ -36,7 +36,7 @@ impl SssdConfig {
     fn merge(mut self, text: &str) -> Self {
         let mut section = "";
         for line in text.lines().map(str::trim).filter(|line| !line.starts_with(['#', ';'])) {
-            if let Some(name) = line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
+            if let Some(name) = line.strip_circumfix('[', ']') {
                 section = name.trim();
             } else if let Some((name, value)) = line.split_once('=') {
                 self.0.entry(section.to_owned()).or_default().insert(name.trim().into(), value.trim().into());

@@ -100,7 +100,7 @@ pub fn read_pasted_link(text: &str) -> String {
     let visible: String =
         text.chars().filter(|character| !strip_invisible(&character.to_string()).is_empty()).collect();
     let link = unquote(&visible);
-    let link = link.strip_prefix('<').and_then(|rest| rest.strip_suffix('>')).unwrap_or(link).trim();
+    let link = link.strip_circumfix('<', '>').unwrap_or(link).trim();
     let has_several = link.split_whitespace().skip(1).any(|word| word.contains("://"));
     let parts = ["https://", "http://", "mailto:"]
         .into_iter()

@@ -46,7 +46,7 @@ async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()
     let count = work.await?;
     let seconds = started_at.elapsed().as_secs_f64();
     let status = std::fs::read_to_string("/proc/self/status")?;
-    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
+    let peak = status.lines().find_map(|line| line.strip_circumfix("VmHWM:", "kB"));
     let megabytes = peak.unwrap_or_default().trim().parse::<u64>()? / 1024;
     println!("  {what:<44} {count:>9} in {seconds:>8.3} s, {megabytes:>4} MB");
     Ok(())

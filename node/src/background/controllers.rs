@@ -174,7 +174,7 @@ impl ControllerMonitor {
         }
         // Without a write, the controllers are judged by the rules that they could have got.
         let version = status.version.clone().unwrap_or_else(|| rules.version());
-        let probe_version = Some(&version).filter(|_| !settings.without_proof);
+        let probe_version = (!settings.without_proof).then_some(&version);
         let observations =
             domain.controllers.observe_all(probe_version, &*self.entropy).await.map(|observations| {
                 status.controllers = observations

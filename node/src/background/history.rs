@@ -168,7 +168,7 @@ impl NodeHistory {
         let is_filled: Result<bool> = timeout(CATCH_UP_TIMEOUT, filled).await.unwrap_or(Ok(false));
         let copying_error =
             || HistoryError("this node is still copying the history from the voters".to_owned());
-        is_filled?.then_some(()).ok_or_else(copying_error)
+        is_filled?.ok_or_else(copying_error)
     }
 
     /// Copies the embedded store's new entries to the database. Only the leader crosses a gap: another node may lack

@@ -131,7 +131,7 @@ fn of_policies() -> Vec<Value> {
         policy(json!({ "helpdesk": { "tasks": [], "verification": verification } }))
     };
     let languages: serde_json::Map<String, Value> = (b'a'..=b'z')
-        .flat_map(|first| [b'a', b'b'].map(|second| String::from_utf8(vec![first, second]).unwrap()))
+        .flat_map(|first| b"ab".map(|second| String::from_utf8(vec![first, second]).unwrap()))
         .map(|tag| (tag, json!("Where?")))
         .collect();
     let translated = with(question(92, "Where?"), json!({ "texts": languages }));

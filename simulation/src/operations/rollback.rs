@@ -78,7 +78,7 @@ async fn write_newer(
     let id = learner.id;
     let has_all = move |cluster: Arc<Cluster>| async move {
         let has_all = cluster.node_id() == id && cluster.local_state().label(&label_key("last")).is_some();
-        has_all.then_some(()).ok_or("not the learner, or behind")
+        has_all.ok_or("not the learner, or behind")
     };
     operator.repeat("see the learner follow", has_all).await?;
     sleep(SETTLE_TIME).await;

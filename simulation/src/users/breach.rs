@@ -44,7 +44,8 @@ impl UserWorkloadContext {
 
     pub(super) async fn respond_to_a_breach(self: Arc<Self>) -> Result<(), InvariantError> {
         let users = self.hire().map_err(|error| InvariantError::new("setup", error.to_string()))?;
-        futures::future::join_all(users.chunks_exact(USER_COUNT).map(|users| self.order(users))).await;
+        futures::future::join_all(users.as_chunks::<USER_COUNT>().0.iter().map(|users| self.order(users)))
+            .await;
         while self.is_on() {
             sleep(MAX_THINK_TIME).await;
         }

@@ -142,7 +142,7 @@ impl<S: Send + Sync> FromRequestParts<S> for ForceParam {
 /// The revision in `If-Match: "7"`. None without this header.
 pub fn parse_if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
     let Some(value) = headers.get(IF_MATCH) else { return Ok(None) };
-    let digits = value.to_str().ok().and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'));
+    let digits = value.to_str().ok().and_then(|text| text.trim().strip_circumfix('"', '"'));
     match digits.map(str::parse) {
         Some(Ok(revision)) => Ok(Some(revision)),
         _ => Err(ApiError::bad_input("If-Match", "use one revision in double quotes, as in an ETag")),

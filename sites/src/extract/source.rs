@@ -75,7 +75,7 @@ fn forwarded_hops(headers: &HeaderMap) -> impl Iterator<Item = &[u8]> {
 /// Parses an address that a proxy reports. Some proxies append the client's port and put IPv6 addresses in brackets.
 fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
     let hop = str::from_utf8(hop).ok()?.trim_matches('"');
-    let bare = hop.strip_prefix('[').and_then(|hop| hop.strip_suffix(']')).unwrap_or(hop);
+    let bare = hop.strip_circumfix('[', ']').unwrap_or(hop);
     let address = bare.parse::<IpAddr>().or_else(|_| hop.parse::<SocketAddr>().map(|socket| socket.ip()));
     address.ok().map(|address| address.to_canonical()).filter(|address| !address.is_unspecified())
 }

@@ -99,7 +99,7 @@ fn purged_segments_are_deleted_and_their_vote_stays() {
     let mut first = Vec::new();
     for number in 0..30_u8 {
         let mut batch = megabyte(number);
-        batch.delete_range([b'L'], [b'L', number.saturating_sub(5)]);
+        batch.delete_range(*b"L", [b'L', number.saturating_sub(5)]);
         write(batch);
         assert!(segments(directory.path()).len() <= 3);
         if segments(directory.path())[0].ends_with("0000000001.segment") {

@@ -30,7 +30,7 @@ fn open(directory: &Path, is_sled: bool) -> Box<dyn KvEngine> {
 /// A batch with two keys that are far apart.
 fn batch(number: usize, size: usize) -> WriteBatch {
     let mut batch = WriteBatch::default();
-    for tag in [b'a', b'z'] {
+    for tag in *b"az" {
         batch.put([&[tag], number.to_be_bytes().as_slice()].concat(), vec![number as u8 + 1; size]);
     }
     batch

@@ -86,14 +86,13 @@ impl fmt::Debug for Demo {
     }
 }
 
-/// Finds the built binary in the folder of the running test, or one level above.
+/// Finds the built binary in the nearest folder above the running test that has one.
 ///
 /// # Errors
 /// [`RigError::Missing`] when it has not been built.
 pub fn binary() -> Result<PathBuf, RigError> {
     let test = std::env::current_exe().map_err(RigError::io("the path of this test"))?;
-    let built =
-        test.ancestors().skip(1).take(2).map(|dir| dir.join("passquorum")).find(|path| path.is_file());
+    let built = test.ancestors().map(|dir| dir.join("passquorum")).find(|path| path.is_file());
     built.ok_or_else(|| RigError::Missing {
         program: "passquorum".to_owned(),
         remedy: "build it first: cargo build --package passquorum (with --release for release tests)",

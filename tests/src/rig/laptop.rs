@@ -235,10 +235,16 @@ impl Screen {
     }
 }
 
-/// Cargo leaves a library that it builds for tests beside them, and a program one folder up.
+/// Cargo puts a program above the folders of the tests, and leaves a library in the folder of the build that made it.
 fn built(name: &str) -> Result<PathBuf, RigError> {
     let test = std::env::current_exe().map_err(RigError::io("the path of this test"))?;
-    let found = test.ancestors().skip(1).take(2).map(|dir| dir.join(name)).find(|path| path.is_file());
+    let pam_builds = test.ancestors().filter_map(|dir| dir.join("build/passquorum-pam").read_dir().ok());
+    let folders = pam_builds.flatten().flatten().map(|build| build.path().join("out"));
+    let files = folders
+        .chain(test.ancestors().map(Path::to_owned))
+        .map(|dir| dir.join(name))
+        .filter(|path| path.is_file());
+    let found = files.max_by_key(|path| path.metadata().and_then(|file| file.modified()).ok());
     found.ok_or_else(|| RigError::Missing {
         program: name.to_owned(),
         remedy: "build it first: ops/check.sh client/linux",

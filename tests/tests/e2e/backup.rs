@@ -74,7 +74,7 @@ impl Load {
         let acknowledged = Arc::new(AtomicU64::new(0));
         let count = Arc::clone(&acknowledged);
         let task = tokio::spawn(async move {
-            for number in 1.. {
+            for number in 1..u64::MAX {
                 let key = format!("load-{number}");
                 let value = number.to_string();
                 // Without a leader the write has no effect, and the client has to retry.

@@ -1,7 +1,5 @@
 //! A few static pages over HTTP, for the browser to open and as a backend for HAProxy.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "serves tests, which fail by panicking")]
-
 use std::net::SocketAddr;
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};

@@ -85,9 +85,9 @@ fn the_asvs_evidence_names_tests_and_files_that_exist() {
     let mut known: BTreeSet<&str> =
         sources.iter().filter(|source| source.is_rust()).flat_map(functions).collect();
     // The simulation's invariants are named after their files.
-    known.extend(sources.iter().filter_map(|source| {
-        source.path.strip_prefix("simulation/src/invariant/").and_then(|file| file.strip_suffix(".rs"))
-    }));
+    known.extend(
+        sources.iter().filter_map(|source| source.path.strip_circumfix("simulation/src/invariant/", ".rs")),
+    );
     let is_test = |code: &&str| {
         code.matches('_').count() > 1
             && code

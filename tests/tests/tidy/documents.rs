@@ -1,7 +1,5 @@
 //! Checks that the expected top-level documents exist, and that every page follows the rules.
 
-#![expect(clippy::unwrap_used, reason = "serves tests, which fail by panicking")]
-
 use crate::workspace::root;
 use std::path::Path;
 

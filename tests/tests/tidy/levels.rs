@@ -1,7 +1,5 @@
 //! A node serves only from the floor, so only the state and the raise may name a feature level up to it.
 
-#![expect(clippy::unwrap_used, reason = "serves tests, which fail by panicking")]
-
 use crate::workspace::{modules, root, sources};
 
 /// These modules and those below them replay and raise the lower levels.

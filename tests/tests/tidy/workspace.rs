@@ -1,7 +1,5 @@
 //! Reads the workspace: the packages as cargo sees them, and the files on disk.
 
-#![expect(clippy::unwrap_used, reason = "serves tests, which fail by panicking")]
-
 use std::path::{Path, PathBuf};
 use std::process::Command;
 

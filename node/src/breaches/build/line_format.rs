@@ -80,5 +80,5 @@ fn is_number(text: &str) -> bool {
 }
 
 fn strip_quotes(text: &str) -> Option<&str> {
-    text.strip_prefix('"')?.strip_suffix('"')
+    text.strip_circumfix('"', '"')
 }

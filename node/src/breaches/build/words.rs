@@ -57,7 +57,7 @@ impl WordListReader {
         let typed = typed.as_deref().filter(|typed| *typed != password);
         // Spaces at the ends may belong to the password or come from an editor, so both versions go on the list.
         let trimmed = Some(password.trim()).filter(|trimmed| !trimmed.is_empty() && *trimmed != password);
-        let whole_line = Some(line).filter(|_| format == LineFormat::CountAfterSpace);
+        let whole_line = (format == LineFormat::CountAfterSpace).then_some(line);
         for password in trimmed.into_iter().chain(whole_line).chain(typed).chain([password]) {
             let key = HashAlgorithm::Sha1.hash_prefix(password);
             self.keys.push(key);

@@ -114,7 +114,7 @@ async fn verify(output: &OutputArgs) -> Result<(), CliError> {
         Ok(lines.collect())
     })?;
     let faulty = || CliError::failed("the history has faults; docs/history.md says how to rebuild a store");
-    is_intact.then_some(()).ok_or_else(faulty)
+    is_intact.ok_or_else(faulty)
 }
 
 fn read_ca_certificates(file: &Path) -> Result<String, CliError> {

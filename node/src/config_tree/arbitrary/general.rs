@@ -144,5 +144,5 @@ pub(super) fn languages(choice: u64) -> Box<LanguageSettings> {
         offered: [Language::german()].into(),
         texts: [(Language::german(), texts)].into(),
     };
-    Box::new(Some(settings).filter(|_| choice.is_multiple_of(3)).unwrap_or_default())
+    Box::new(if choice.is_multiple_of(3) { settings } else { Default::default() })
 }

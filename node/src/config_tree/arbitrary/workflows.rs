@@ -87,7 +87,7 @@ pub(super) fn workflow() -> impl Strategy<Value = Workflow> {
                     Activity::AuthenticationMethods(AuthenticationMethods::any_of(
                         std::iter::once(AuthenticationMethod::Questions(questions.clone()))
                             .chain([AuthenticationMethod::Password(PasswordAuthentication {})])
-                            .chain(Some(email_code).filter(|_| !enabled))
+                            .chain((!enabled).then_some(email_code))
                             .collect(),
                     )),
                     Activity::AuthenticateWithPassword(PasswordAuthentication {}),
@@ -99,7 +99,7 @@ pub(super) fn workflow() -> impl Strategy<Value = Workflow> {
                     action,
                 ]
                 .into_iter()
-                .chain(Some(address).filter(|_| !enabled))
+                .chain((!enabled).then_some(address))
                 .collect(),
             },
         )

@@ -54,7 +54,7 @@ fn is_path(label: &str) -> bool {
 }
 
 fn is_id_or_hash(word: &str) -> bool {
-    let hash = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
+    let hash = word.strip_circumfix('(', ')');
     Uuid::parse_str(word).is_ok()
         || hash.is_some_and(|hash| hash.len() == 8 && u32::from_str_radix(hash, 16).is_ok())
 }

@@ -36,7 +36,7 @@ fn needed(usage: &str, flags: &[&str]) -> Vec<String> {
         depth -= u32::try_from(word.matches('>').count()).unwrap();
     }
     words.retain(|word| !word.starts_with('[') && word != "<COMMAND>");
-    let bare = |word: String| match word.strip_prefix('<').and_then(|word| word.strip_suffix('>')) {
+    let bare = |word: String| match word.strip_circumfix('<', '>') {
         Some(choice) if choice.contains('|') => choice.to_owned(),
         _ => word,
     };

@@ -57,8 +57,7 @@ pub fn generate(
 
 fn build_candidate(random: &[u8; RANDOM_BYTES], groups: usize, separator: char) -> Option<Password> {
     let mut text = Zeroizing::new(String::with_capacity(groups.saturating_mul(8)));
-    let mut draws =
-        random.chunks_exact(2).map(|pair| pair.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte)));
+    let mut draws = random.as_chunks().0.iter().map(|pair| usize::from(u16::from_be_bytes(*pair)));
     for group in 0..groups {
         if group > 0 {
             text.push(separator);

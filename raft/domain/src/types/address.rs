@@ -65,7 +65,7 @@ impl FromStr for HostPort {
                 && host.len() <= 253
                 && host.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.')
         };
-        let v6 = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        let v6 = host.strip_circumfix('[', ']');
         let is_valid = v6.map_or_else(|| is_host_name(host), |v6| v6.parse::<Ipv6Addr>().is_ok());
         if is_valid { Ok(Self(text.to_owned())) } else { Err(error) }
     }

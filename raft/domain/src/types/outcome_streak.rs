@@ -125,7 +125,7 @@ impl OutcomeStreak {
     }
 
     pub(super) fn finding(&self, now: Timestamp) -> Option<Finding> {
-        let finding = Some(self.finding.clone()).filter(|_| now < self.ends_at)?;
+        let finding = (now < self.ends_at).then(|| self.finding.clone())?;
         let is_mentioned_early =
             finding.code.severity() == Severity::Note && finding.severity == Severity::Bad;
         let partial = Finding { impact: finding.code.impact().to_owned(), ..finding.clone() };

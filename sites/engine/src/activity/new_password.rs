@@ -119,7 +119,7 @@ fn shows_names(context: &RunContext<'_>) -> bool {
 /// The user's names that the `basic` rules forbid, if the page may show them.
 fn forbidden_names(context: &RunContext<'_>, basic: &[PasswordRule], rules: &UserRules) -> Vec<String> {
     let requirements = basic.iter().flat_map(|rule| Rule::from(rule).requirements());
-    let owner = Some(rules.owner()).filter(|_| shows_names(context));
+    let owner = shows_names(context).then(|| rules.owner());
     let names = requirements.filter_map(|requirement| match requirement.to_standalone(owner)? {
         PasswordRequirement::NoWords(names) => {
             Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>())

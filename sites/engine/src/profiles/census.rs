@@ -109,7 +109,7 @@ pub async fn refresh_with_timeout(app: &App, max_age: Span) -> CensusStatus {
         let Ok(guard) = Arc::clone(&app.census).try_lock_owned() else {
             drop(app.census.lock().await);
             let is_fresh = is_newer_than(&app.ports, MAX_CENSUS_AGE).await?;
-            return is_fresh.then_some(()).ok_or_else(|| AppError::new(ErrorCode::DirectoryUnreachable));
+            return is_fresh.ok_or_else(|| AppError::new(ErrorCode::DirectoryUnreachable));
         };
         let ports = app.ports.clone();
         let task = tokio::spawn(Job::current().run(async move {

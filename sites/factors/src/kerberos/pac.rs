@@ -93,8 +93,14 @@ impl<'a> Pac<'a> {
     /// Where the first buffer of a type is. Later ones do not count (MS-PAC 2.4).
     fn buffer_range(&self, kind: u32) -> Option<Range<usize>> {
         let count = usize::try_from(read_u32(self.0, 0)?).ok()?;
-        let entry =
-            self.0.get(8..)?.chunks_exact(16).take(count).find(|entry| read_u32(entry, 0) == Some(kind))?;
+        let entry = self
+            .0
+            .get(8..)?
+            .as_chunks::<16>()
+            .0
+            .iter()
+            .take(count)
+            .find(|entry| read_u32(*entry, 0) == Some(kind))?;
         let [size, start] = [4, 8].map(|offset| usize::try_from(read_u32(entry, offset)?).ok());
         (read_u32(entry, 12)? == 0).then_some(start?..start?.checked_add(size?)?)
     }

@@ -44,7 +44,7 @@ pub(super) fn inputs(languages: &TranslationLanguages) -> Vec<EditInput> {
     let none = (String::new(), "Original texts".to_owned());
     let all: Vec<_> = std::iter::once(none).chain(languages.options()).collect();
     let language = EditInput::choice(LANGUAGE_FIELD, "Language of the pages", "", "", &all);
-    std::iter::once(name).chain(Some(language).filter(|_| all.len() > 1)).collect()
+    std::iter::once(name).chain((all.len() > 1).then_some(language)).collect()
 }
 
 /// The texts in the language that was chosen.

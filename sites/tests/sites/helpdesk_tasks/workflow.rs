@@ -186,7 +186,7 @@ async fn initial_form_reaches_script_command_and_audit() {
     configure(&world, asking_first());
     shut_out(&world);
     world.extensions.answer(|expected| {
-        let show = Some("Ask for it.".to_owned()).filter(|_| expected.phase == ScriptPhase::PreLoad);
+        let show = (expected.phase == ScriptPhase::PreLoad).then(|| "Ask for it.".to_owned());
         Ok(ScriptOutput { show: show.into_iter().collect(), ..ScriptOutput::default() })
     });
     let mut browser = hilda(&world).await;

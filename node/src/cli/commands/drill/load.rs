@@ -43,7 +43,7 @@ impl LoadTarget {
                 let response =
                     balancer.send(&request, RESPONSE_TIMEOUT).await.map_err(|error| first_line(&error))?;
                 let refusal = || first_line(&ApiProblem::from_response(response.status(), response.body()));
-                response.status().is_success().then_some(()).ok_or_else(refusal)
+                response.status().is_success().ok_or_else(refusal)
             }
         }
     }
