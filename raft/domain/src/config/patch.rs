@@ -14,6 +14,9 @@ use std::collections::BTreeSet;
 
 /// The key that adds an item, as in a JSON pointer (RFC 6901).
 const APPEND_KEY: &str = "-";
+/// A tree writes "off" for these, so a patch may too.
+const OFF_KEYS: [&str; 6] =
+    ["methods", "verification", "outside_methods", "max_failures", "staff_max_failures", "max_token_days"];
 const WHOLE_LIST_MESSAGE: &str = r#"this would replace all objects of the list; use {"NAME": {…}} to change one, {"NAME": null} to remove one, or {"-": {…}} to add one"#;
 
 impl RealmConfig {
@@ -200,6 +203,11 @@ impl Merge {
             }
             Value::Object(members) => {
                 for (key, change) in changes {
+                    let change = if change == "off" && OFF_KEYS.contains(&key.as_str()) {
+                        &Value::Null
+                    } else {
+                        change
+                    };
                     let member = members.entry(key.as_str()).or_insert(Value::Null);
                     self.merge(member, change, &format!("{path}.{key}"), &format!("{pointer}/{key}"))?;
                     if change.is_null() {

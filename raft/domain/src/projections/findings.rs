@@ -107,7 +107,7 @@ pub fn upgrade_finding(status: &UpgradeStatus) -> Option<Finding> {
         "The realm uses feature level {}, and all its nodes support a higher one. It lacks the functions and protections of the later levels.",
         status.level
     );
-    let remedy = "Run passquorum upgrade finalise on a voter. Afterwards no node can go back to the old release (ops/runbooks/upgrade.md).";
+    let remedy = "Run passquorum upgrade finalise on a voter, first with --dry-run. Afterwards no node can go back to the old release (ops/runbooks/upgrade.md).";
     Some(Finding::new(FindingCode::UpgradeUnfinished, message, remedy))
 }
 

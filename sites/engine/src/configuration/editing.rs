@@ -287,17 +287,19 @@ impl ValidatedEdit {
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let roles = history::describe_role_changes(&self.current, &self.next);
         let detail = Some(seal_with_facts(ports, &note, roles.as_deref()).map_err(AppError::from)?);
-        let recipients = alerts::recipients(&self.current, &self.next);
-        let harms = if recipients.is_empty() {
+        let sender = [&self.next, &*self.current].into_iter().find(|config| config.general.email.is_some());
+        let harms =
+            if sender.is_some() { self.judge(ports, COMMIT_FRESHNESS).await.warnings } else { Vec::new() };
+        // Before the commit, which may take away the connection through which they are found.
+        let recipients = if harms.is_empty() {
             Vec::new()
         } else {
-            self.judge(ports, COMMIT_FRESHNESS).await.warnings
+            alerts::recipients(ports, &self.current, &self.next).await
         };
         let action = Action::change_config(self.current.revision, self.change);
         match ports.commit_with_detail(actor.clone(), action, detail).await {
             Ok(CommandEffect::Config(revision)) => {
-                if !harms.is_empty() {
-                    let sender = if self.next.general.email.is_some() { &self.next } else { &*self.current };
+                if let Some(sender) = sender {
                     alerts::send(ports, sender, &recipients, &actor, &harms.join("\n\n"), &note).await;
                 }
                 tracking::learn_added(ports, &self.current, &self.next).boxed().await;

@@ -3,7 +3,7 @@
 mod kept_users;
 mod outside;
 
-use super::safeguards::Safeguard;
+use super::safeguards::{Safeguard, protections};
 use crate::error::AppError;
 use crate::notify::alerts;
 use crate::ports::Ports;
@@ -100,8 +100,8 @@ pub async fn finalise(
         response.revision = next.revision;
     }
     response.differences = diff_configs(config, &next);
-    response.notes = describe_choices(&next)
-        .into_iter()
+    response.notes = describe_gains(config, &next)
+        .chain(describe_choices(&next))
         .chain(allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users)))
         .collect();
     response.protected_accounts = users.protected_names;
@@ -115,6 +115,15 @@ pub async fn finalise(
         alerts::report(ports, actor, &text, &format!("revision {}", response.revision)).await;
     }
     Ok(response)
+}
+
+fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<Item = String> {
+    let gained =
+        Safeguard::ALL.into_iter().filter(|safeguard| !safeguard.is_on(before) && safeguard.is_on(after));
+    let protections = protections::list(before).into_iter().filter(|status| !status.on);
+    let titles =
+        gained.map(|safeguard| safeguard.title.to_owned()).chain(protections.map(|status| status.title));
+    titles.map(|title| format!("Turned on: {title}."))
 }
 
 fn describe_choices(config: &RealmConfig) -> Option<String> {

@@ -1,32 +1,87 @@
 //! Emails administrators about harmful changes. No change fails because its email cannot be queued.
 
 use crate::audit::audit_text::describe_actor;
+use crate::error::AppError;
 use crate::locale::email::render_security_alert;
 use crate::notify;
 use crate::ports::Ports;
+use crate::users;
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::state::audit::Actor;
+use std::time::Duration;
+use tokio::time::timeout;
 
 /// A change of many policies must not make the email too large for the outbox.
 const MAX_TEXT_CHARS: usize = 2_500;
 const MAX_NOTE_CHARS: usize = 400;
+const MAX_MAILBOXES: usize = 10;
+const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(1));
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Reports a change that is not one of the configuration.
 pub async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
     if let Some(config) = ports.local_config() {
-        send(ports, &config, addresses(&config), actor, text, note).await;
+        send(ports, &config, &addresses(ports, &config).await, actor, text, note).await;
     }
 }
 
 /// The addresses from before and after a change.
-pub(crate) fn recipients(before: &RealmConfig, after: &RealmConfig) -> Vec<EmailAddress> {
-    let removed = addresses(before).iter().filter(|address| !addresses(after).contains(address));
-    addresses(after).iter().chain(removed).cloned().collect()
+pub(crate) async fn recipients(
+    ports: &Ports,
+    before: &RealmConfig,
+    after: &RealmConfig,
+) -> Vec<EmailAddress> {
+    let mut all = addresses(ports, after).await;
+    let mut removed = addresses(ports, before).await;
+    removed.retain(|address| !all.contains(address));
+    all.append(&mut removed);
+    all
 }
 
-fn addresses(config: &RealmConfig) -> &[EmailAddress] {
-    config.general.email.as_ref().map(|email| email.administrators.as_slice()).unwrap_or_default()
+/// The administrators' addresses in the email settings, or else those of the full administrators in the directory.
+pub(crate) async fn addresses(ports: &Ports, config: &RealmConfig) -> Vec<EmailAddress> {
+    let Some(settings) = &config.general.email else { return Vec::new() };
+    let mut found = settings.administrators.clone();
+    if found.is_empty() {
+        let search = timeout(SEARCH_TIMEOUT, Box::pin(add_mailboxes(ports, config, &mut found))).await;
+        if found.is_empty() {
+            let failure = search.map_or_else(
+                |late| Some(late.to_string()),
+                |ended| ended.err().map(|error| error.to_string()),
+            );
+            tracing::warn!(
+                failure,
+                "an alert reaches nobody; name an address with passquorum mail set --administrator"
+            );
+        }
+    }
+    found
+}
+
+async fn add_mailboxes(
+    ports: &Ports,
+    config: &RealmConfig,
+    found: &mut Vec<EmailAddress>,
+) -> Result<(), AppError> {
+    for group in config.administrators.iter().filter(|group| group.role.is_full()) {
+        let listing = listing::get_configured(ports, config, group.connection, FRESHNESS).await?;
+        for member in listing.members(&group.group).into_iter().flatten() {
+            let Some(matches) = users::find_by_ref(ports, config, &listing.user(member)).await? else {
+                continue;
+            };
+            let record = &matches.first.record;
+            found.extend(
+                notify::email_address(record)
+                    .filter(|address| !record.status.is_closed() && !found.contains(address)),
+            );
+            if found.len() == MAX_MAILBOXES {
+                return Ok(());
+            }
+        }
+    }
+    Ok(())
 }
 
 pub(crate) async fn send(

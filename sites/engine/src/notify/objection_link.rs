@@ -145,7 +145,7 @@ pub fn parse_unverified(link: &str) -> Option<DisputedNotice> {
 }
 
 /// The emails to administrators, which no setting turns off. Without the account's record they name its id.
-pub(crate) fn compose_alerts(
+pub(crate) async fn compose_alerts(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
@@ -153,6 +153,7 @@ pub(crate) fn compose_alerts(
     only_alerts: bool,
 ) -> Result<Vec<SealedEmail>, AppError> {
     let Some(settings) = &config.general.email else { return Ok(Vec::new()) };
+    let recipients = super::alerts::addresses(ports, config).await;
     let values = match record {
         Some(record) => user_parameters(ports, record, ""),
         None => common_parameters(ports).with(EmailParameter::Account, &user.guid.to_string()),
@@ -167,5 +168,5 @@ pub(crate) fn compose_alerts(
     let seal = |to: &EmailAddress| {
         seal_email(ports, settings, to.clone(), draft).map(|(id, content)| SealedEmail { id, content })
     };
-    settings.administrators.iter().map(seal).collect()
+    recipients.iter().map(seal).collect()
 }

@@ -1,4 +1,4 @@
-//! The methods that a user cannot use in a new browser after wrong attempts.
+//! The methods that a user cannot use in a new browser on the company network after wrong attempts.
 
 use crate::locale::{Message, MessageKey};
 use passquorum_domain::authentication::lockout::AttemptTarget;
@@ -24,10 +24,10 @@ impl BlockedMethods {
         now: Timestamp,
     ) -> Self {
         let rules = policy.safeguards.guess_rules();
-        let targets = [AttemptTarget::UnknownBrowsers(subject), AttemptTarget::Outside(subject)];
-        let lock_ends = targets.into_iter().filter_map(|target| state.locked_until(target, now));
         Self {
-            locked_until: lock_ends.max().filter(|_| rules.separate_counters),
+            locked_until: state
+                .locked_until(AttemptTarget::UnknownBrowsers(subject), now)
+                .filter(|_| rules.separate_counters),
             turned_off: state.disabled_methods(subject, rules).collect(),
         }
     }

@@ -42,7 +42,7 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
     let used = notice.used_methods(ports, possible_methods(&state, config, subject));
     let only_alerts =
         state.is_recovery_notice(subject, *notified_at, &used.clone().unwrap_or_default(), ports.now());
-    let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), only_alerts)?;
+    let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), only_alerts).await?;
     let name = record.map_or_else(|| user.guid.to_string(), |record| record.account);
     let note = AuditNote::visit(&name, origin);
     let objection = NewObjection { subject, notified_at: *notified_at, is_staff: false, alerts };

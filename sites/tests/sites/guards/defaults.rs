@@ -1,5 +1,6 @@
 //! What holds without any setting, and what an upgraded realm keeps.
 
+mod alerts;
 mod locations;
 mod locks;
 mod new_passwords;

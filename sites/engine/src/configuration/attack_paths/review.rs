@@ -19,7 +19,10 @@ pub fn add_new_paths(
     next: &RealmConfig,
     now: Timestamp,
 ) {
-    let current = &without_removed_roles(current, next);
+    let mut current = without_removed_roles(current, next);
+    // What waited for a mail server was chosen before.
+    current.general.email = current.general.email.or_else(|| next.general.email.clone());
+    let current = &current;
     let mut old_analysis = AttackPathAnalysis::new(current, now);
     let mut new_analysis = AttackPathAnalysis::new(next, now);
     let mut search = AssignmentSearch::default();

@@ -3,6 +3,7 @@
 use super::locations::browser;
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start, without_task};
 use crate::fakes::World;
+use crate::helpdesk_tasks::{find, hilda};
 use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
@@ -90,5 +91,19 @@ async fn failures_in_a_row_outside_turn_no_method_off_inside() {
     for (peer, passes) in [("198.51.100.7", false), ("10.1.2.3", true)] {
         let page = submit(browser(&world, peer, None), "forgot-password", "alice", &ANSWERS).await;
         assert_eq!(page.heading() == "Choose a new password", passes, "{peer}");
+    }
+}
+
+#[tokio::test]
+async fn the_helpdesk_sees_where_a_lock_applies() {
+    let world = realm().await;
+    for (peer, is_outside_only) in [("198.51.100.7", true), ("10.1.2.3", false)] {
+        for _ in 0..5 {
+            submit(browser(&world, peer, None), "forgot-password", "alice", &WRONG).await;
+        }
+        let page = find(&mut hilda(&world).await, "alice").await.html;
+        assert!(page.contains("Locked for"), "{page}");
+        assert_eq!(page.contains("(outside the company network)"), is_outside_only, "{page}");
+        assert_eq!(page.contains("Can reset with"), is_outside_only, "{page}");
     }
 }

@@ -6,6 +6,7 @@ use super::rules::*;
 use super::workflows::EASIER_CODES;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::*;
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::address::SiteUrl;
 
 const OTHER_SERVICE: &str = "A method relies on another service, or asks it in another way";
@@ -95,7 +96,7 @@ declare! {
         single_sign_on_only: warn(turned_off, WEAKER_SIGN_IN);
         emergency: warn_of_added(WEAKER_SIGN_IN);
         second_factor_roles: warn(loses, "A role no longer needs a second factor");
-        second_factors: warn(|before: &Vec<_>, after| !before.is_empty() && gains(before, after), WEAKER_SIGN_IN);
+        second_factors: warn(gains_weaker_factor, WEAKER_SIGN_IN);
         first_factor_needs_passcode:
             warn(turned_off, LOSES_PROTECTION);
         passkeys: warn(turned_on, WEAKER_SIGN_IN);
@@ -128,4 +129,11 @@ fn stops_passkeys<T>(_: &T, _: &T, comparison: &mut Comparison<'_>) {
             "The passkey domain is no longer {domain}, so all registered passkeys stop working. Registered: {count}"
         ));
     }
+}
+
+/// No factor is stronger than a passkey.
+fn gains_weaker_factor(before: &impl AsRef<[Factor]>, after: &impl AsRef<[Factor]>) -> bool {
+    let before = before.as_ref();
+    !before.is_empty()
+        && after.as_ref().iter().any(|factor| *factor != Factor::Passkey && !before.contains(factor))
 }
