@@ -188,6 +188,7 @@ pub fn parse_envelope(bytes: &[u8]) -> Result<(PayloadKind, &[u8]), CodecError> 
 mod tests {
     use super::*;
     use proptest::prelude::*;
+    use std::assert_matches;
 
     const NOTE: PayloadKind = PayloadKind::new(900, 3);
 
@@ -210,36 +211,36 @@ mod tests {
             bytes[body..].copy_from_slice(&checksum);
             decode::<u8>(NOTE, &bytes).unwrap_err()
         };
-        assert!(matches!(with(0, 0), CodecError::NotAnEnvelope { .. }));
+        assert_matches!(with(0, 0), CodecError::NotAnEnvelope { .. });
         assert_eq!(with(2, 9), CodecError::UnknownFormat { found: 9 });
-        assert!(matches!(with(3, 0), CodecError::WrongKind { .. }));
-        assert!(matches!(with(6, 4), CodecError::UnknownVersion { .. }));
+        assert_matches!(with(3, 0), CodecError::WrongKind { .. });
+        assert_matches!(with(6, 4), CodecError::UnknownVersion { .. });
         assert_eq!(with(7, 1), CodecError::UnknownFlags { found: 1 });
-        assert!(matches!(with(8, 0xff), CodecError::TooLarge { .. }));
-        assert!(matches!(with(11, 2), CodecError::Truncated { .. }));
+        assert_matches!(with(8, 0xff), CodecError::TooLarge { .. });
+        assert_matches!(with(11, 2), CodecError::Truncated { .. });
         assert_eq!(with(11, 0), CodecError::TrailingBytes { extra: 1 });
 
         let mut damaged = good.clone();
         damaged[HEADER_LEN] ^= 0x10;
-        assert!(matches!(decode::<u8>(NOTE, &damaged), Err(CodecError::Checksum { .. })));
+        assert_matches!(decode::<u8>(NOTE, &damaged), Err(CodecError::Checksum { .. }));
         let mut longer = good.clone();
         longer.push(0);
         assert_eq!(decode::<u8>(NOTE, &longer), Err(CodecError::TrailingBytes { extra: 1 }));
         let two = encode(NOTE, &(1_u8, 2_u8)).unwrap();
         assert_eq!(decode::<u8>(NOTE, &two), Err(CodecError::TrailingBytes { extra: 1 }));
-        assert!(matches!(decode::<(u8, u8)>(NOTE, &good), Err(CodecError::Decode { .. })));
+        assert_matches!(decode::<(u8, u8)>(NOTE, &good), Err(CodecError::Decode { .. }));
     }
 
     #[test]
     fn a_claimed_size_beyond_the_data_allocates_nothing() {
         let hostile = encode(NOTE, &(u64::MAX - 1)).unwrap();
-        assert!(matches!(decode::<Vec<u64>>(NOTE, &hostile), Err(CodecError::Decode { .. })));
+        assert_matches!(decode::<Vec<u64>>(NOTE, &hostile), Err(CodecError::Decode { .. }));
     }
 
     #[test]
     fn a_payload_over_the_limit_is_refused() {
         let large = "x".repeat(MAX_PAYLOAD_BYTES + 1);
-        assert!(matches!(encode(NOTE, &large), Err(CodecError::TooLarge { .. })));
+        assert_matches!(encode(NOTE, &large), Err(CodecError::TooLarge { .. }));
     }
 
     proptest! {

@@ -179,6 +179,7 @@ fn copy_from(data: &[u8], offset: u64, bytes: &mut [u8]) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
     use std::pin::pin;
     use std::task::{Context, Poll, Waker};
 
@@ -200,14 +201,14 @@ mod tests {
 
         let memory = SnapshotStore::in_memory(MemorySnapshots::default());
         let in_memory = pin!(empty(&memory).verify_async());
-        assert!(matches!(poll_once(in_memory), Poll::Ready(Err(StoreError::Corrupt { .. }))));
+        assert_matches!(poll_once(in_memory), Poll::Ready(Err(StoreError::Corrupt { .. })));
 
         let directory = tempfile::tempdir().unwrap();
         let on_disk = SnapshotStore::open(directory.path()).unwrap();
         let mut beside = pin!(empty(&on_disk).verify_async());
         assert!(poll_once(beside.as_mut()).is_pending(), "the only blocking thread is busy");
         go_on.send(()).unwrap();
-        assert!(matches!(runtime.block_on(beside), Err(StoreError::Corrupt { .. })));
+        assert_matches!(runtime.block_on(beside), Err(StoreError::Corrupt { .. }));
         assert!(runtime.block_on(busy).unwrap());
     }
 }

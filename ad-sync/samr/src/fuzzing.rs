@@ -56,6 +56,7 @@ mod tests {
     use proptest::prelude::*;
     use proptest::sample::{Index, select};
     use proptest::test_runner::RngSeed;
+    use std::assert_matches;
 
     /// What Samba sent to this client. The second has the answer to a binding, and two verdicts.
     const MAPPER: &[u8] = include_bytes!("../../../tests/fuzz/corpus/rpc_answers/samba-endpoint-mapper");
@@ -99,11 +100,11 @@ mod tests {
         let mut again = first(verdicts).0.to_vec();
         again[12] += 1;
         let repeated = [binding, first(verdicts).0, &again].concat();
-        assert!(matches!(verdicts_from(&repeated, RECORDED, 2), Err(RpcError::BadSignature)));
+        assert_matches!(verdicts_from(&repeated, RECORDED, 2), Err(RpcError::BadSignature));
 
         let header = [5, 0, 2, 3, 0x10, 0, 0, 0, 84, 0, 0, 0, 2, 0, 0, 0];
         let unsigned = [binding, &header, &[0; 8], &[0, 0, 2, 0, 3], &[0; 55]].concat();
-        assert!(matches!(verdicts_from(&unsigned, RECORDED, 1), Err(RpcError::BadSignature)));
+        assert_matches!(verdicts_from(&unsigned, RECORDED, 1), Err(RpcError::BadSignature));
     }
 
     #[test]
@@ -111,10 +112,7 @@ mod tests {
         let token = usize::from(u16::from_le_bytes([SAMR[10], SAMR[11]]));
         let mut signed_only = SAMR.to_vec();
         signed_only[first(SAMR).0.len() - token - 7] = 5;
-        assert!(matches!(
-            verdicts_from(&signed_only, RECORDED, 0),
-            Err(RpcError::Downgrade("packet privacy"))
-        ));
+        assert_matches!(verdicts_from(&signed_only, RECORDED, 0), Err(RpcError::Downgrade("packet privacy")));
     }
 
     proptest! {

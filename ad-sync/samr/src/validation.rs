@@ -135,6 +135,7 @@ pub(crate) fn parse_status(results: &[u8]) -> Result<ValidationStatus, RpcError>
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn results(verdict: u8, history: &[u8], status: u32) -> Vec<u8> {
         let start = [0, 0, 2, 0, 3, 0, 0, 0];
@@ -149,12 +150,12 @@ mod tests {
 
     #[test]
     fn a_failed_or_short_answer_is_no_verdict() {
-        assert!(matches!(parse_status(&results(0, &[], 0xc000_0022)), Err(RpcError::AccessDenied)));
-        assert!(matches!(parse_status(&results(0, &[], 0xc000_00bb)), Err(RpcError::Failed(0xc000_00bb))));
-        assert!(matches!(parse_status(&[0; 60]), Err(RpcError::Malformed(_))));
-        assert!(matches!(
+        assert_matches!(parse_status(&results(0, &[], 0xc000_0022)), Err(RpcError::AccessDenied));
+        assert_matches!(parse_status(&results(0, &[], 0xc000_00bb)), Err(RpcError::Failed(0xc000_00bb)));
+        assert_matches!(parse_status(&[0; 60]), Err(RpcError::Malformed(_)));
+        assert_matches!(
             parse_status(&[&results(0, &[], 0)[..52], &[0; 4]].concat()),
             Err(RpcError::Malformed(_))
-        ));
+        );
     }
 }

@@ -7,6 +7,7 @@ use passquorum_samr::{
 };
 use passquorum_tests::rig::samba::{DOMAIN, Options, SERVICE_ACCOUNT, SERVICE_PASSWORD, Samba};
 use passquorum_tests::wait::{until, within};
+use std::assert_matches;
 use std::net::Ipv4Addr;
 use std::path::Path;
 use std::time::Duration;
@@ -63,7 +64,7 @@ async fn the_domains_rules_decide() {
     ] {
         assert_eq!(samr.validate(PROBE, password).await.unwrap(), expected, "{password}");
     }
-    assert!(matches!(samr.validate(PROBE, &format!("{max_len_password}x")).await, Err(RpcError::TooLong)));
+    assert_matches!(samr.validate(PROBE, &format!("{max_len_password}x")).await, Err(RpcError::TooLong));
 }
 
 async fn only_the_right_password_logs_on() {
@@ -78,7 +79,7 @@ async fn only_the_right_password_logs_on() {
         [NtlmCredentials { password: "wrong", ..SERVICE }, NtlmCredentials { user: "nobody", ..SERVICE }]
     {
         let result = bind(account).await.validate(PROBE, PADDING).await;
-        assert!(matches!(result, Err(RpcError::AccessDenied)), "{result:?}");
+        assert_matches!(result, Err(RpcError::AccessDenied));
     }
 }
 

@@ -162,6 +162,7 @@ pub(super) async fn read_message(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn result(id: u8, operation: u8) -> Vec<u8> {
         vec![0x30, 12, 2, 1, id, operation, 7, 10, 1, 0, 4, 0, 4, 0]
@@ -201,14 +202,9 @@ mod tests {
         for head in [&[0x30, 0x84, 0xff, 0xff, 0xff, 0xff][..], &[0x30, 0x88, 1, 0, 0, 0, 0, 0, 0, 0]] {
             let mut source = head;
             let outcome = read_message(&mut source, MAX_RESPONSE_BYTES).await;
-            assert!(
-                matches!(
-                    outcome,
-                    Err(LdapGuardError::InvalidMessage(
-                        LdapMessageError::TooLarge | LdapMessageError::Malformed
-                    ))
-                ),
-                "{outcome:?}"
+            assert_matches!(
+                outcome,
+                Err(LdapGuardError::InvalidMessage(LdapMessageError::TooLarge | LdapMessageError::Malformed))
             );
         }
     }

@@ -219,6 +219,7 @@ fn from_certificate_error(error: &CertificateError) -> TlsFailure {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn a_controllers_own_certificate_trusts_only_that_one_and_only_while_it_is_valid() {
@@ -248,9 +249,9 @@ mod tests {
 
     #[test]
     fn cas_must_be_pem_certificates() {
-        assert!(matches!(client_config(""), Err(LdapTlsConfigError::Empty)));
+        assert_matches!(client_config(""), Err(LdapTlsConfigError::Empty));
         let damaged = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
-        assert!(matches!(client_config(damaged), Err(LdapTlsConfigError::NotCertificates)));
+        assert_matches!(client_config(damaged), Err(LdapTlsConfigError::NotCertificates));
         let key = rcgen::generate_simple_self_signed(["dc".to_owned()]).unwrap();
         assert!(client_config(&key.cert.pem()).is_ok());
     }

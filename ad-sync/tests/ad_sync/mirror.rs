@@ -22,6 +22,7 @@ use passquorum_domain::types::ids::{NodeId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
 use points::FakePoints;
+use std::assert_matches;
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -415,5 +416,5 @@ async fn a_fence_with_a_later_index_is_reported_although_the_term_has_caught_up(
         Some(ContainerContent { fence, document: world.realm.document() });
     world.realm.lead(NODE, 2);
     world.until_written(2, 1).await;
-    assert!(matches!(world.events.try_recv(), Ok(MirrorEvent::FenceAhead { found, .. }) if found == fence));
+    assert_matches!(world.events.try_recv(), Ok(MirrorEvent::FenceAhead { found, .. }) if found == fence);
 }

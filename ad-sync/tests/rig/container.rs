@@ -15,6 +15,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
+use std::assert_matches;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
@@ -100,7 +101,7 @@ async fn a_write_without_an_answer_is_unknown_and_a_repetition_is_harmless(samba
     let expected = unheard.read().await.unwrap().map(|held| held.fence);
     relay.swallow_answers();
     let outcome = unheard.compare_and_swap(expected, fence(302, 1), &document("unheard")).await;
-    assert!(matches!(outcome, Err(ContainerError::Unknown(_))), "{outcome:?}");
+    assert_matches!(outcome, Err(ContainerError::Unknown(_)));
     // The write succeeded, so its repetition is refused.
     assert_eq!(heard.read().await.unwrap().unwrap().fence, fence(302, 1));
     assert_eq!(
@@ -147,7 +148,7 @@ async fn it_can_be_removed_and_created_again_and_each_change_changes_the_mark(sa
     samba.replace_document(b"edited").await;
     let edited = container.change_marker().await.unwrap();
     let refused = other_realm.remove().await;
-    assert!(matches!(refused, Err(ContainerError::Foreign(_))), "{refused:?}");
+    assert_matches!(refused, Err(ContainerError::Foreign(_)));
     container.remove().await.unwrap();
     container.remove().await.unwrap();
     assert_eq!(container.read().await, Ok(None));
@@ -163,7 +164,7 @@ async fn an_object_of_another_program_is_left_alone(samba: &DomainController) {
     samba.modify(&format!("dn: {dn}\nchangetype: add\n{service}\n")).await;
     let container = open(samba, REALM, &samba.url());
     let outcome = container.read().await;
-    assert!(matches!(outcome, Err(ContainerError::Foreign(_))), "{outcome:?}");
+    assert_matches!(outcome, Err(ContainerError::Foreign(_)));
     samba.remove().await;
 }
 
@@ -174,7 +175,7 @@ async fn an_account_without_the_right_is_denied(samba: &DomainController) {
         container::open(REALM, CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), &elsewhere).unwrap();
     assert_eq!(container.read().await, Ok(None));
     let outcome = container.compare_and_swap(None, fence(1, 1), &document("x")).await;
-    assert!(matches!(&outcome, Err(ContainerError::Denied(_))), "{outcome:?}");
+    assert_matches!(&outcome, Err(ContainerError::Denied(_)));
     let nowhere = dn(&format!("CN=_QPMStorageContainer,OU=Nowhere,{BASE}"));
     let container =
         container::open(REALM, CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), &nowhere).unwrap();

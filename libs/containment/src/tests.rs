@@ -1,6 +1,7 @@
 //! Tests that a contained panic is an error and any other panic ends the process.
 
 use super::*;
+use std::assert_matches;
 use std::env;
 use std::os::unix::process::ExitStatusExt as _;
 use std::process::Command;
@@ -31,7 +32,7 @@ async fn panic_in_all_ways() {
     let guarded = PanicsWhenDropped;
     drop(contain_async(async move { drop(guarded) }));
     let inner = contain(|| (contain(|| panic!("inner")), IS_CONTAINED.get()));
-    assert!(matches!(inner, Ok((Err(_), true))), "the outer call still contains panics");
+    assert_matches!(inner, Ok((Err(_), true)), "the outer call still contains panics");
     eprintln!("still there");
     panic!("elsewhere");
 }

@@ -94,6 +94,7 @@ mod tests {
     use super::*;
     use crate::breaches::{ListFormat, build};
     use proptest::prelude::*;
+    use std::assert_matches;
 
     /// The NT hash of `password`.
     const KNOWN: &str = "8846F7EAEE8FB117AD06BDD830B7586C";
@@ -133,13 +134,13 @@ mod tests {
     fn a_wrong_line_is_named_but_not_quoted_and_a_list_of_other_hashes_is_refused() {
         let wrong = checked(KNOWN, format!("ann:{KNOWN}\nbob:{KNOWN}0").as_bytes()).unwrap_err().to_string();
         assert!(wrong.starts_with("line 2 ") && !wrong.contains("8846"), "{wrong}");
-        assert!(matches!(checked(&format!("{KNOWN}00000000"), b""), Err(ExportError::NotNtlm)));
+        assert_matches!(checked(&format!("{KNOWN}00000000"), b""), Err(ExportError::NotNtlm));
     }
 
     #[test]
     fn an_export_without_a_hash_is_no_clean_result() {
         for export in ["", "\n", "Guest:\n"] {
-            assert!(matches!(checked(KNOWN, export.as_bytes()), Err(ExportError::Empty)), "{export:?}");
+            assert_matches!(checked(KNOWN, export.as_bytes()), Err(ExportError::Empty), "{export:?}");
         }
     }
 

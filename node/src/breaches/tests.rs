@@ -7,6 +7,7 @@ use md4::Md4;
 use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
 use proptest::prelude::*;
 use sha1::{Digest as _, Sha1};
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 fn password(text: &str) -> Password {
@@ -74,10 +75,10 @@ fn malformed_list_error_has_line_but_no_content() {
     for (wrong, line) in [(turned, 2), (mixed, 2), (format!("{}\n\nSecret-1\n", lines[0]), 3)] {
         let error = made(&folder, &wrong, ListFormat::Hashes).unwrap_err();
         let message = error.to_string();
-        assert!(matches!(error, BuildError::Line { line: message, .. } if message == line), "{message}");
+        assert_matches!(error, BuildError::Line { line: message, .. } if message == line, "{message}");
         assert!(!message.contains("Secret") && !message.contains(&lines[0][..10]), "{message}");
     }
-    assert!(matches!(made(&folder, "\n\n", ListFormat::Words), Err(BuildError::Empty(_))));
+    assert_matches!(made(&folder, "\n\n", ListFormat::Words), Err(BuildError::Empty(_)));
     assert!(whole.contains(&password("two")).unwrap(), "what was there before stays");
     let left = std::fs::read_dir(folder.path()).unwrap().count();
     assert_eq!(left, 2, "nothing half-made is left");
@@ -202,7 +203,7 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
     std::fs::write(&list, "dragon\n").unwrap();
     for to in ["./list.new", "list"] {
         let built = build(&list, ListFormat::Words, &folder.path().join(to), &mut |_, _| {});
-        assert!(matches!(built, Err(BuildError::SameFile(_))), "{to}");
+        assert_matches!(built, Err(BuildError::SameFile(_)), "{to}");
     }
     assert_eq!(std::fs::read_to_string(list).unwrap(), "dragon\n");
 }

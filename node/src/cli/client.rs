@@ -317,6 +317,7 @@ fn parse_json<T: DeserializeOwned>(response: &Response<Bytes>) -> Result<T, Clie
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn uninitialised_inaccessible_and_stopped_nodes_are_distinguished() {
@@ -326,8 +327,9 @@ mod tests {
         std::fs::create_dir(folder.path().join("made")).unwrap();
         std::fs::write(folder.path().join("made/node.toml"), "").unwrap();
         for nothing in ["", "nowhere", "made/node.toml"] {
-            assert!(
-                matches!(silence(nothing, io::ErrorKind::NotFound), ClientError::NoNode { .. }),
+            assert_matches!(
+                silence(nothing, io::ErrorKind::NotFound),
+                ClientError::NoNode { .. },
                 "{nothing}"
             );
         }

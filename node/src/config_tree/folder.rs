@@ -158,6 +158,7 @@ fn is_hidden(path: &Path) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn tree(files: &[&str]) -> ConfigTree {
         ConfigTree(files.iter().map(|path| ((*path).to_owned(), format!("# {path}\n"))).collect())
@@ -210,8 +211,8 @@ mod tests {
     fn a_folder_with_something_else_in_it_is_neither_written_nor_read() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("other.toml"), "").unwrap();
-        assert!(matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::NotEmpty(_))));
-        assert!(matches!(read(folder.path(), drop), Err(FolderError::NoTree(_))));
-        assert!(matches!(read(&folder.path().join("none"), drop), Err(FolderError::Io { .. })));
+        assert_matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::NotEmpty(_)));
+        assert_matches!(read(folder.path(), drop), Err(FolderError::NoTree(_)));
+        assert_matches!(read(&folder.path().join("none"), drop), Err(FolderError::Io { .. }));
     }
 }

@@ -66,6 +66,7 @@ fn open(path: &Path, create: bool) -> io::Result<File> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn only_a_live_process_holds_the_directory() {
@@ -75,7 +76,7 @@ mod tests {
         wait_for_release(&path).unwrap();
         let claim = PidFile::acquire(&path).unwrap();
         assert_eq!(running_pid(&path), Some(std::process::id()));
-        assert!(matches!(PidFile::acquire(&path), Err(PidFileError::Running(_))));
+        assert_matches!(PidFile::acquire(&path), Err(PidFileError::Running(_)));
         drop(claim);
         // A process that another test starts has a copy of all open files for a moment.
         wait_for_release(&path).unwrap();

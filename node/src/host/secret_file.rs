@@ -165,6 +165,7 @@ impl Drop for NewSecretFile {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn a_secret_reads_back_and_is_refused_when_others_may_read_it() {
@@ -175,7 +176,7 @@ mod tests {
         assert_eq!(read(&path).unwrap().as_slice(), b"second");
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o640)).unwrap();
         let error = read(&path).unwrap_err();
-        assert!(matches!(error, SecretFileError::InsecureMode { mode: 0o640, .. }), "{error}");
+        assert_matches!(error, SecretFileError::InsecureMode { mode: 0o640, .. }, "{error}");
         assert!(error.to_string().contains("PQ-KEY-EXPOSED") && error.to_string().contains("chmod 600"));
     }
 

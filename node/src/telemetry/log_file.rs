@@ -102,6 +102,7 @@ impl Write for LogFile {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
     use std::path::Path;
 
     fn settings(folder: &Path, max_bytes: u64, max_old_files: usize) -> LogFileSettings {
@@ -146,7 +147,7 @@ mod tests {
         let mut log = LogFile::open(settings(folder.path(), 100, 0)).unwrap();
         assert_eq!(files(folder.path()).len(), 1, "older ones than are kept go");
         (0..50).for_each(|_| log.write_all(b"0123456789\n").unwrap());
-        assert!(matches!(files(folder.path()).as_slice(), [(_, size)] if *size <= 100));
+        assert_matches!(files(folder.path()).as_slice(), [(_, size)] if *size <= 100);
     }
 
     #[test]

@@ -133,6 +133,7 @@ fn millis(span: Duration) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn the_default_is_valid_and_each_contradiction_is_named() {
@@ -143,12 +144,12 @@ mod tests {
             tuning.to_openraft_config().unwrap_err()
         };
         let short = with(|t| t.election_min = Duration::from_millis(400));
-        assert!(matches!(short, TuningError::ElectionTooShort { .. }));
-        assert!(matches!(with(|t| t.election_max = t.election_min), TuningError::NoJitter { .. }));
-        assert!(matches!(
+        assert_matches!(short, TuningError::ElectionTooShort { .. });
+        assert_matches!(with(|t| t.election_max = t.election_min), TuningError::NoJitter { .. });
+        assert_matches!(
             with(|t| t.request_timeout = Duration::from_secs(1)),
             TuningError::RequestTimeoutTooShort { .. }
-        ));
-        assert!(matches!(with(|t| t.snapshot_every = 0), TuningError::OutOfRange(_)));
+        );
+        assert_matches!(with(|t| t.snapshot_every = 0), TuningError::OutOfRange(_));
     }
 }

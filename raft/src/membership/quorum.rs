@@ -87,6 +87,7 @@ impl Member {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     fn nodes(ids: &[u64]) -> BTreeSet<NodeId> {
         ids.iter().copied().map(NodeId).collect()
@@ -122,8 +123,9 @@ mod tests {
             ];
             for (remaining, leaving, alive) in fatal {
                 let verdict = check_removal(remaining, leaving, alive, removal);
-                assert!(
-                    matches!(verdict, Err(MembershipError::QuorumAtRisk(_))),
+                assert_matches!(
+                    verdict,
+                    Err(MembershipError::QuorumAtRisk(_)),
                     "{remaining:?} {leaving:?} {alive:?}: {verdict:?}"
                 );
             }
@@ -143,9 +145,7 @@ mod tests {
     #[test]
     fn a_voter_that_lives_is_not_given_up_for_the_last_spare_unless_forced() {
         let careful = check_removal(&[1, 2, 3], &[], &[1, 2], RemovalMode::Safe).unwrap_err();
-        assert!(
-            matches!(&careful, MembershipError::NoSpare(text) if text.contains("node 3 does not answer"))
-        );
+        assert_matches!(&careful, MembershipError::NoSpare(text) if text.contains("node 3 does not answer"));
         assert_eq!(check_removal(&[1, 2, 3], &[], &[1, 2], RemovalMode::Forced), Ok(()));
         // A voter that is down cannot replace another one.
         let remaining = nodes(&[1, 2, 3]);

@@ -65,6 +65,7 @@ fn merge_commits(appends: impl Stream<Item = Append> + Unpin) -> impl Stream<Ite
 mod tests {
     use super::*;
     use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Vote};
+    use std::assert_matches;
     use tokio::time::sleep;
 
     fn vote() -> Vote {
@@ -108,6 +109,6 @@ mod tests {
         };
         let appends = stream::iter([append(0, 1, 0), append(1, 2, 0), append(2, 3, 0)]);
         let outcomes: Vec<_> = run(appends, send, witnesses, NodeId(2)).collect().await;
-        assert!(matches!(outcomes[..], [Ok(Ok(_)), Err(RPCError::Network(_)), Ok(Err(_))]), "{outcomes:?}");
+        assert_matches!(outcomes[..], [Ok(Ok(_)), Err(RPCError::Network(_)), Ok(Err(_))], "{outcomes:?}");
     }
 }

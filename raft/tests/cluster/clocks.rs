@@ -4,6 +4,7 @@ use crate::rig::{Rig, commit, eventually, put};
 use passquorum_domain::ports::{Consensus, MembershipAdmin, MembershipError, ProposeError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::CommandEffect;
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 /// Runs on the paused clock, so that the leader still leads when the proposal arrives, and steps down only because of
@@ -21,7 +22,7 @@ async fn a_leader_whose_clock_goes_wrong_gives_leadership_up_and_writes_go_on() 
         (status.quorum && status.leader.is_some_and(|leader| leader != wrong)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&other.cluster, put("taken", "x")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&other.cluster, put("taken", "x")).await, Ok(CommandEffect::Label(_)));
     let status = rig.nodes[&wrong].cluster.status();
     assert!(!status.clock_fit && status.clock_ahead_ms > Some(80_000), "{status:?}");
     assert!(other.cluster.status().clock_fit);
@@ -40,7 +41,7 @@ async fn a_member_with_a_wrong_clock_is_not_elected() {
     rig.nodes[&wrong].clock.shift(-90_000);
     eventually("it knows", || (!rig.nodes[&wrong].cluster.status().clock_fit).then_some(())).await;
     let refused = rig.nodes[&leader].cluster.transfer_leader(Some(wrong), Actor::Realm).await;
-    assert!(matches!(refused, Err(MembershipError::Refused(_))), "{refused:?}");
+    assert_matches!(refused, Err(MembershipError::Refused(_)));
     let leader = rig.leader().await;
     assert_ne!(leader, wrong);
     // The third node could not be elected either if its log were behind that of the node with the wrong clock.

@@ -7,13 +7,14 @@ use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_raft::RaftTuning;
+use std::assert_matches;
 
 #[tokio::test(start_paused = true)]
 async fn every_node_reads_every_nodes_writes() {
     let rig = Rig::three().await;
     for node in rig.nodes.values() {
         let name = format!("from-{}", node.id);
-        assert!(matches!(node.cluster.propose(put(&name, "value")).await, Ok(Ok(CommandEffect::Label(_)))));
+        assert_matches!(node.cluster.propose(put(&name, "value")).await, Ok(Ok(CommandEffect::Label(_))));
         for reader in rig.nodes.values() {
             let state = reader.cluster.read(Consistency::Linearizable).await.unwrap();
             assert_eq!(label(&state, &name).as_deref(), Some("value"), "{} at {}", name, reader.id);
@@ -102,7 +103,7 @@ async fn flood_gets_busy_errors_and_accepted_writes_commit() {
     let state = cluster.read(Consistency::Linearizable).await.unwrap();
     let written = state.audit().filter(|record| matches!(record.event, AuditEvent::NotServed(_)));
     assert_eq!(written.count(), taken);
-    assert!(matches!(commit(&cluster, put("after", "the flood")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&cluster, put("after", "the flood")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 
@@ -130,7 +131,7 @@ async fn only_the_leader_reads_as_the_leader_and_tells_its_term_and_index() {
     let mut rig = Rig::three().await;
     let mut last = (0, 0);
     for round in ["one", "two"] {
-        assert!(matches!(commit(&rig.any(), put(round, "value")).await, Ok(CommandEffect::Label(_))));
+        assert_matches!(commit(&rig.any(), put(round, "value")).await, Ok(CommandEffect::Label(_)));
         let leader = rig.leader().await;
         for node in rig.nodes.values() {
             let read = node.cluster.read_as_leader().await;

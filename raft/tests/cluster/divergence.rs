@@ -14,6 +14,7 @@ use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::engine::{self, Durability, KvEngine};
 use passquorum_storage::raft_format::RaftFormat as _;
 use passquorum_storage::raft_types::{Entry, EntryPayload};
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 /// The envelope of a log entry.
@@ -41,7 +42,7 @@ fn forge_label(node: &Node, name: &str) {
 }
 
 async fn write_everywhere(rig: &Rig, name: &str) {
-    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_)));
     eventually("every member has applied it", || {
         rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
     })
@@ -75,7 +76,7 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
     let node = rig.crash(damaged).await;
     drop(cluster);
     let refused = rig.try_restart(node).await.unwrap_err();
-    assert!(matches!(refused, ClusterStartError::Diverged { .. }), "{refused}");
+    assert_matches!(refused, ClusterStartError::Diverged { .. }, "{refused}");
     assert!(refused.to_string().contains("PQ-DIVERGED"), "{refused}");
     assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == MemberPhase::Running));
     rig.node(rig.leader().await.0).remove(damaged, RemovalMode::Safe, Actor::Realm).await.unwrap();
@@ -107,7 +108,7 @@ async fn a_leader_that_differs_hands_over_and_leaves() {
 
     eventually("the leader leaves", || (phase(&rig, damaged) == MemberPhase::Diverged).then_some(())).await;
     drop(rig.crash(damaged).await);
-    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_)));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "victim").as_deref(), Some("1"));
     assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == MemberPhase::Running));
@@ -126,7 +127,7 @@ async fn restarts_snapshots_and_membership_changes_are_no_divergence() {
         for n in 0..45 {
             let written =
                 commit(&rig.any(), put(&format!("label-{}", n % 13), &format!("{round}-{n}"))).await;
-            assert!(matches!(written, Ok(CommandEffect::Label(_))));
+            assert_matches!(written, Ok(CommandEffect::Label(_)));
             assert!(commit(&rig.any(), record()).await.is_ok());
         }
         let leader = rig.leader().await;

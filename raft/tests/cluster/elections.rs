@@ -5,6 +5,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{Cluster, RaftTuning};
+use std::assert_matches;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -35,7 +36,7 @@ async fn a_voter_that_reaches_no_majority_opens_no_term_and_takes_part_again() {
     for node in crashed {
         rig.restart(node).await;
     }
-    assert!(matches!(commit(&rig.node(alone.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.node(alone.0), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 
@@ -44,7 +45,7 @@ async fn a_learner_never_opens_a_term() {
     let mut rig = Rig::three().await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let cluster = rig.node(learner.0);
-    assert!(matches!(commit(&cluster, put("before", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&cluster, put("before", "1")).await, Ok(CommandEffect::Label(_)));
     isolate(&mut rig, learner).await;
     assert!(!opens_a_term(&cluster).await);
     rig.stop().await;
@@ -62,7 +63,7 @@ async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
         leaders.all(|leader| leader.is_some_and(|leader| leader != dead)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     drop(crashed);
     rig.stop().await;
 }

@@ -9,6 +9,7 @@ use passquorum_raft::net::TcpNet;
 use passquorum_raft::{
     Cluster, ClusterSettings, ClusterStartError, MemberPhase, MemberStore, PeerIdentity, PeerTls,
 };
+use std::assert_matches;
 use std::sync::Arc;
 
 /// Starts a member's disk with a voter's certificate of the next epoch.
@@ -66,7 +67,7 @@ async fn a_voter_with_its_majority_does_not_start_beside_a_recovered_site_learne
     let node = Node { disk: Disk::memory(), ..rig.crash(id).await };
     let newer = start_in_next_epoch(&rig, &node, &node.address).await;
     let refusal = rig.try_restart(voter).await.unwrap_err();
-    assert!(matches!(refusal, ClusterStartError::Superseded(_)));
+    assert_matches!(refusal, ClusterStartError::Superseded(_));
     assert!(refusal.to_string().contains(&format!("replaced by node {id} at {}", node.address)), "{refusal}");
     newer.halt().await;
 }

@@ -8,16 +8,17 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::{MemberPhase, RaftTuning};
 use passquorum_storage::engine::WriteFault;
+use std::assert_matches;
 use std::time::Duration;
 use tokio::time::timeout;
 
 #[tokio::test(start_paused = true)]
 async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
     let mut rig = Rig::three().await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_)));
     let leader = rig.leader().await;
     let crashed = rig.crash(leader).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("meanwhile", "2")).await, Ok(CommandEffect::Label(_)));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "before").as_deref(), Some("1"));
 
@@ -35,7 +36,7 @@ async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
 #[tokio::test(start_paused = true)]
 async fn writes_fail_without_a_quorum_until_it_returns() {
     let mut rig = Rig::three().await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_)));
     let mut crashed = Vec::new();
     let leader = rig.leader().await;
     let others: Vec<NodeId> = rig.nodes.keys().copied().filter(|id| *id != leader).collect();
@@ -55,7 +56,7 @@ async fn writes_fail_without_a_quorum_until_it_returns() {
     for node in crashed {
         rig.restart(node).await;
     }
-    assert!(matches!(commit(&alone, put("after", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&alone, put("after", "2")).await, Ok(CommandEffect::Label(_)));
     let state = alone.read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "refused"), None, "what was said not to be done is not done");
     rig.stop().await;
@@ -72,7 +73,7 @@ async fn a_member_whose_disk_is_full_leaves_service() {
     eventually("it leaves", || (*rig.node(full.0).phase().borrow() == MemberPhase::Failed).then_some(()))
         .await;
     drop(rig.crash(full).await);
-    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 
@@ -110,7 +111,7 @@ async fn a_command_that_is_too_large_is_refused_before_the_log() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let answer = rig.any().propose(put("large", &"x".repeat(2 << 20))).await;
     assert_eq!(answer, Ok(Err(Rejection::TooLarge)));
-    assert!(matches!(commit(&rig.any(), put("small", "x")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("small", "x")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 
@@ -125,7 +126,7 @@ async fn acknowledged_writes_are_on_disk_after_every_member_went_down() {
     }
     for n in 0..20 {
         let answer = commit(&rig.any(), put(&format!("label-{n}"), "value")).await;
-        assert!(matches!(answer, Ok(CommandEffect::Label(_))));
+        assert_matches!(answer, Ok(CommandEffect::Label(_)));
     }
     let ids: Vec<NodeId> = rig.nodes.keys().copied().collect();
     let mut down = Vec::new();

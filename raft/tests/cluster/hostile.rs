@@ -9,6 +9,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_raft::PeerIdentity;
+use std::assert_matches;
 use tokio::io::AsyncReadExt;
 use tokio::net::{TcpSocket, TcpStream};
 use uuid::Uuid;
@@ -19,7 +20,7 @@ const VOTE: u8 = 2;
 const PING: u8 = 11;
 
 async fn goes_on(rig: &Rig) {
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_)));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -9,6 +9,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{MemberPhase, RaftTuning};
+use std::assert_matches;
 use std::time::Duration;
 
 #[tokio::test(start_paused = true)]
@@ -28,7 +29,7 @@ async fn leadership_moves_to_the_requested_node() {
     assert_eq!(moved, Ok(target));
     assert_eq!(rig.leader().await, target);
     assert_ne!(leader, target);
-    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert!(state.audit().any(|record| record.event == AuditEvent::LeadershipTransferred(target)));
     rig.stop().await;
@@ -45,7 +46,7 @@ async fn a_leader_that_stops_in_good_order_hands_over_first() {
         others.all(|seen| seen.is_some_and(|seen| seen != leader)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     assert_eq!(*leaving.cluster.phase().borrow(), MemberPhase::Stopped);
     rig.stop().await;
 }
@@ -55,7 +56,7 @@ async fn a_learner_reads_and_writes_through_the_leader_but_never_votes() {
     let mut rig = Rig::three().await;
     let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let learner = rig.node(id.0);
-    assert!(matches!(commit(&learner, put("from-site", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&learner, put("from-site", "1")).await, Ok(CommandEffect::Label(_)));
     let state = learner.read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "from-site").as_deref(), Some("1"));
 
@@ -84,7 +85,7 @@ async fn a_removed_node_stops_and_the_realm_goes_on_without_it() {
     let mut phase = gone.cluster.phase();
     let removed = phase.wait_for(|phase| *phase == MemberPhase::Removed);
     tokio::time::timeout(LIMIT, removed).await.unwrap().unwrap();
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     eventually("it is no member any more", || {
         let status = rig.node(leader.0).status();
         status.members.iter().all(|member| member.id != leaving).then_some(())
@@ -108,7 +109,7 @@ async fn a_leader_can_be_removed_and_another_takes_over() {
     let mut phase = gone.cluster.phase();
     let removed = phase.wait_for(|phase| *phase == MemberPhase::Removed);
     tokio::time::timeout(LIMIT, removed).await.unwrap().unwrap();
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     gone.cluster.halt().await;
     rig.stop().await;
 }
@@ -135,13 +136,13 @@ async fn a_removal_that_would_leave_no_majority_is_refused() {
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|id| **id != leader).unwrap();
     let refused = rig.node(leader.0).remove(other, RemovalMode::Safe, Actor::Realm).await;
-    assert!(matches!(refused, Err(MembershipError::QuorumAtRisk(_))), "{refused:?}");
+    assert_matches!(refused, Err(MembershipError::QuorumAtRisk(_)));
     rig.node(leader.0).remove(down, RemovalMode::Safe, Actor::Realm).await.unwrap();
     drop(crashed);
 
     let alone = Rig::first(tuning(), Disk::memory()).await;
     let refused = alone.node(1).remove(NodeId(1), RemovalMode::Safe, Actor::Realm).await;
-    assert!(matches!(refused, Err(MembershipError::QuorumAtRisk(_))), "{refused:?}");
+    assert_matches!(refused, Err(MembershipError::QuorumAtRisk(_)));
     alone.stop().await;
     rig.stop().await;
 }
@@ -194,14 +195,14 @@ async fn a_node_that_comes_back_at_another_address_tells_the_others() {
     let mut rig = Rig::three().await;
     let moved = rig.follower().await;
     let node = rig.crash(moved).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_)));
     let address = rig.restart_elsewhere(node).await;
     wait_for_move(&rig, moved, &address).await;
     // The node is reachable at its new address: with another voter down, every commit needs it.
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|node| ![leader, moved].contains(node)).unwrap();
     drop(rig.crash(other).await);
-    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 

@@ -8,6 +8,7 @@ use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{ClusterStartError, MemberPhase};
 use passquorum_storage::MemoryDisk;
+use std::assert_matches;
 
 fn image(node: &Node) -> Disk {
     let Disk::Memory(disk) = &node.disk else { panic!("not in memory") };
@@ -15,7 +16,7 @@ fn image(node: &Node) -> Disk {
 }
 
 async fn write_everywhere(rig: &Rig, name: &str) {
-    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_)));
     eventually("every member has applied it", || {
         rig.nodes.values().all(|node| label(&node.cluster.local_state(), name).is_some()).then_some(())
     })
@@ -29,7 +30,7 @@ pub(crate) fn reports(node: &Node, code: FindingCode) -> bool {
 /// Restarts a member on a different disk. The cluster must refuse it and stay unharmed.
 async fn is_refused(rig: &mut Rig, id: NodeId, disk: Disk) {
     let node = rig.crash(id).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_)));
     rig.restart(Node { disk, ..node }).await;
     eventually("it is recognised", || {
         let status = rig.nodes[&id].cluster.status();
@@ -39,9 +40,9 @@ async fn is_refused(rig: &mut Rig, id: NodeId, disk: Disk) {
     .await;
     let node = rig.crash(id).await;
     let refused = rig.try_restart(node).await.unwrap_err();
-    assert!(matches!(refused, ClusterStartError::Outdated), "{refused}");
+    assert_matches!(refused, ClusterStartError::Outdated, "{refused}");
     assert!(refused.to_string().contains("PQ-OLD-DISK"), "{refused}");
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     assert!(rig.nodes.values().all(|node| *node.cluster.phase().borrow() == MemberPhase::Running));
 }
 
@@ -140,7 +141,7 @@ async fn a_leaders_old_copy_is_refused_even_if_it_comes_back_before_anybody_stan
     })
     .await;
     drop(rig.crash(id).await);
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "after-the-copy").as_deref(), Some("1"));
     rig.stop().await;

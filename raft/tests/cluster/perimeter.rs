@@ -13,6 +13,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{Cluster, Gateway, GatewayError, MemberPhase, ResendSafety};
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use tokio::net::TcpListener;
@@ -94,11 +95,11 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
 
     // The node still follows the log, and knows whether there is a quorum.
     let leader = rig.leader().await;
-    assert!(matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(CommandEffect::Label(_)));
     eventually("it has what was written", || label(&node.local_state(), "a")).await;
     eventually("it knows of the quorum", || node.status().quorum.then_some(())).await;
     assert_eq!(node.read(Consistency::Linearizable).await.map(drop), Err(ReadError::NoQuorum));
-    assert!(matches!(node.propose(put("b", "1")).await, Err(ProposeError::Forbidden { .. })));
+    assert_matches!(node.propose(put("b", "1")).await, Err(ProposeError::Forbidden { .. }));
 
     let gone = rig.crash(leader).await;
     let left: Vec<_> = voters.iter().copied().filter(|voter| *voter != leader).collect();
@@ -178,7 +179,7 @@ async fn flood_from_the_dmz_does_not_stall_voters() {
     let counted: u64 =
         voters.iter().map(|voter| rig.node(voter.0).refusals().count(LimitKind::Gateway)).sum();
     assert!(counted >= refused as u64, "{counted}");
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_)));
     slow.0.add_permits(FLOOD);
     while let Some(answer) = requests.join_next().await {
         assert_eq!(answer.unwrap(), Ok("step".to_owned()));
@@ -209,7 +210,7 @@ async fn dmz_certificate_permits_only_visitor_requests() {
     let mut stream = taken.stream_that_begins_with(LEND).await;
     stream.send(80 * 1024 + 1, GATEWAY, &[]).await;
     assert_eq!(stream.receive().await, None);
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 

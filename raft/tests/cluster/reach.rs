@@ -7,6 +7,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::RaftTuning;
+use std::assert_matches;
 use std::time::Duration;
 use tokio::time::sleep;
 
@@ -47,7 +48,7 @@ async fn a_wrong_move_keeps_the_majority_and_can_be_taken_back() {
     move_node(&rig, third.id, NOWHERE).await.unwrap();
     commit(&rig.any(), put("moved", "1")).await.unwrap();
     let refused = move_node(&rig, second.id, "elsewhere.test:7400").await;
-    assert!(matches!(refused, Err(MembershipError::QuorumAtRisk(_))), "{refused:?}");
+    assert_matches!(refused, Err(MembershipError::QuorumAtRisk(_)));
     move_node(&rig, third.id, &third.address).await.unwrap();
     write_everywhere(&rig, "back").await;
     rig.stop().await;

@@ -8,6 +8,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::RaftTuning;
+use std::assert_matches;
 use std::time::Duration;
 
 async fn voters(tuning: RaftTuning, count: usize) -> Rig {
@@ -64,7 +65,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     assert_eq!(recorded.len(), 2, "each step once: {recorded:?}");
     assert_eq!(recorded[0], (operator, AuditEvent::NodeLeaving(leaving)));
     assert_eq!(recorded[1].1, AuditEvent::NodeRemoved(leaving));
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     request.abort();
     gone.cluster.halt().await;
     rig.stop().await;
@@ -87,7 +88,7 @@ async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhi
     wait_for_removal(&rig, removed).await;
     gone.cluster.halt().await;
     rig.restart(node).await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     eventually("the node follows", || label(&rig.node(away.0).local_state(), "after").map(drop)).await;
     rig.stop().await;
 }
@@ -107,7 +108,7 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
         rig.wires.as_ref().unwrap().block(away, &voter.address);
     }
     rig.restart(node).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_)));
     assert!(!rig.node(away.0).status().takes_part);
     drop(rig.crash(replaced).await);
     rig.join_replacing(replaced).await;
@@ -177,7 +178,7 @@ async fn a_voter_that_is_silent_for_too_long_is_removed_when_three_are_left() {
         recorded,
         [(Actor::Realm, AuditEvent::NodeLeaving(silent)), (Actor::Realm, AuditEvent::NodeRemoved(silent))]
     );
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }
 
@@ -218,6 +219,6 @@ async fn new_node_replaces_a_dead_voter() {
             < index_of(AuditEvent::NodeLeaving(dead)),
         "the newcomer votes before the dead one goes"
     );
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     rig.stop().await;
 }

@@ -13,6 +13,7 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::{CertificateSigner, PeerTlsError, SignedCertificate};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
+use std::assert_matches;
 use std::sync::Arc;
 
 /// Returns the node's id, its role and the signing request in place of a certificate.
@@ -98,7 +99,7 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
             node.tls.activate(renewed);
             assert_eq!(shown().await, der);
             let key = format!("round-{round}-{}", node.id);
-            assert!(matches!(commit(&node.cluster, put(&key, "1")).await, Ok(CommandEffect::Label(_))));
+            assert_matches!(commit(&node.cluster, put(&key, "1")).await, Ok(CommandEffect::Label(_)));
         }
     }
     // A restarted node opens new streams to all peers.

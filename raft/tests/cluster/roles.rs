@@ -12,6 +12,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::MemberPhase;
 use passquorum_storage::engine::CrashMode;
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::net::TcpListener;
@@ -57,7 +58,7 @@ async fn a_switch_moves_the_vote_the_rights_and_the_dmz_streams() {
         write_everywhere(&rig, &format!("on-{to}")).await;
         let former = rig.node(from.0);
         assert_eq!(former.progress().voters, BTreeSet::from([to]));
-        assert!(matches!(former.propose(command(Action::Sweep)).await, Err(ProposeError::Forbidden { .. })));
+        assert_matches!(former.propose(command(Action::Sweep)).await, Err(ProposeError::Forbidden { .. }));
         let demoted = AuditEvent::NodeRoleChanged(from, NodeRole::SiteLearner);
         assert_eq!(former.local_state().audit().filter(|record| record.event == demoted).count(), 1);
         let streams = rig.node(dmz.0).connected_voters();
@@ -136,7 +137,7 @@ async fn an_unsafe_change_of_roles_is_refused() {
     let dmz = join(&mut rig, NodeRole::DmzLearner).await;
     for learner in [STANDBY, dmz] {
         let refused = order(&rig, learner, SWITCH).await;
-        assert!(matches!(refused, Err(MembershipError::Propose(ProposeError::Forbidden { .. }))));
+        assert_matches!(refused, Err(MembershipError::Propose(ProposeError::Forbidden { .. })));
     }
     rig.crash(STANDBY).await;
     rig.crash(dmz).await;

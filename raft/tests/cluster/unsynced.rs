@@ -8,6 +8,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::RaftTuning;
 use passquorum_storage::MemoryDisk;
 use passquorum_storage::engine::CrashMode;
+use std::assert_matches;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinHandle;
@@ -30,7 +31,7 @@ async fn unsynced_leader_entries_are_neither_acknowledged_nor_visible() {
     let election_max = Duration::from_secs(6);
     let tuning = RaftTuning { election_min, election_max, request_timeout: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_)));
     let leader = rig.leader().await;
     let disk = memory(&rig.nodes[&leader].disk);
     let term = rig.node(leader.0).leadership().borrow().term;
@@ -65,7 +66,7 @@ async fn unsynced_leader_entries_are_neither_acknowledged_nor_visible() {
     disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
     rig.restart(crashed).await;
-    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_)));
     let current = *rig.any().leadership().borrow();
     assert!(current.term > term, "nobody leads on in the term of the lost entries");
     let states = eventually("all have the same state", || {
@@ -85,7 +86,7 @@ async fn followers_learn_of_a_commit_as_soon_as_the_leaders_disk_has_it() {
     memory(&rig.nodes[&leader].disk).raft.set_latency(Duration::from_millis(20));
     for n in 0..20 {
         let name = format!("label-{n}");
-        assert!(matches!(commit(&rig.node(leader.0), put(&name, "x")).await, Ok(CommandEffect::Label(_))));
+        assert_matches!(commit(&rig.node(leader.0), put(&name, "x")).await, Ok(CommandEffect::Label(_)));
         for node in rig.nodes.values() {
             let state = node.cluster.read(Consistency::Linearizable).await.unwrap();
             assert!(label(&state, &name).is_some());
@@ -108,7 +109,7 @@ async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledge
     }
     for n in 0..10 {
         let written = rig.node(leader.0).propose(put(&format!("label-{n}"), "x")).await;
-        assert!(matches!(written, Ok(Ok(CommandEffect::Label(_)))), "{n}: {written:?}");
+        assert_matches!(written, Ok(Ok(CommandEffect::Label(_))), "{n}: {written:?}");
     }
     for node in rig.nodes.values() {
         assert_eq!(*node.cluster.leadership().borrow(), before, "at {}", node.id);
@@ -131,7 +132,7 @@ async fn one_election_is_enough_though_every_disk_is_slow() {
     let leader = rig.leader().await;
     let elected = *rig.node(leader.0).leadership().borrow();
     assert_eq!(elected.term, term + 1);
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
     for node in rig.nodes.values() {
         assert_eq!(*node.cluster.leadership().borrow(), elected, "at {}", node.id);
     }
@@ -151,7 +152,7 @@ async fn a_leader_is_elected_though_the_needed_vote_is_slow() {
             memory(&slow.disk).raft.set_latency(latency);
             let crashed = rig.crash(dead).await;
             rig.leader().await;
-            assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+            assert_matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_)));
             drop(crashed);
             rig.stop().await;
         }
@@ -161,7 +162,7 @@ async fn a_leader_is_elected_though_the_needed_vote_is_slow() {
 #[tokio::test(start_paused = true)]
 async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_)));
     let alone = rig.leader().await;
     let disk = memory(&rig.nodes[&alone].disk);
     disk.raft.set_latency(STUCK);
@@ -173,7 +174,7 @@ async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
     rig.restart(crashed).await;
-    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_)));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "before").as_deref(), Some("1"));
     assert_eq!(label(&state, "lost"), None);
@@ -200,7 +201,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
             sleep(Duration::from_millis(1)).await;
         }
     });
-    assert!(matches!(commit(&elsewhere, put("goes-on", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(commit(&elsewhere, put("goes-on", "2")).await, Ok(CommandEffect::Label(_)));
     assert_ne!(elsewhere.leadership().borrow().leader, Some(leader));
     reads.abort();
     proposed.abort();
@@ -223,8 +224,8 @@ async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfe
     let proposed = tokio::spawn(async move { proposer.propose(put("stuck", "1")).await });
     sleep(tuning().election_max * 4 / 3).await;
     let refused = rig.node(leader.0).transfer_leader(Some(unfit), Actor::Realm).await;
-    assert!(matches!(refused, Err(MembershipError::Refused(_))), "{refused:?}");
-    assert!(matches!(commit(&rig.node(other.0), put("goes-on", "2")).await, Ok(CommandEffect::Label(_))));
+    assert_matches!(refused, Err(MembershipError::Refused(_)));
+    assert_matches!(commit(&rig.node(other.0), put("goes-on", "2")).await, Ok(CommandEffect::Label(_)));
     assert_eq!(rig.node(other.0).leadership().borrow().leader, Some(other));
     proposed.abort();
     rig.stop().await;

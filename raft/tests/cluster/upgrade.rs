@@ -23,6 +23,7 @@ use passquorum_raft::types::{CommandBatch, NodeInfo};
 use passquorum_raft::{Cluster, LogEnd, MemberPhase, MemberStore, format_with_code};
 use passquorum_storage::raft_types::{Entry, EntryPayload, Membership as RaftMembership, Vote, log_id};
 use passquorum_storage::{MemoryDisk, StoreError};
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::{pending, poll_fn};
 use std::task::Poll;
@@ -103,7 +104,7 @@ async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
     let reached = LogEnd { term: 1, index: 1 };
     passquorum_raft::create_storage(folder.path(), state, NodeId(1), "host:1", reached).await.unwrap();
     let refused = MemberStore::open(folder.path(), passquorum_storage::EngineKind::Journal).err().unwrap();
-    assert!(matches!(refused, StoreError::FormatTooNew { .. }), "{refused}");
+    assert_matches!(refused, StoreError::FormatTooNew { .. }, "{refused}");
     assert!(format_with_code(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
 }
 

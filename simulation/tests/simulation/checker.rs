@@ -6,6 +6,7 @@ use passquorum_simulation::linearizable::{self, LinearizabilityError};
 use passquorum_simulation::model::{LabelModel, ModelStep};
 use rand::rngs::SmallRng;
 use rand::{RngExt as _, SeedableRng as _};
+use std::assert_matches;
 
 fn parse(lines: &str) -> Vec<ClientOperation> {
     history::read(lines.as_bytes()).unwrap()
@@ -305,5 +306,5 @@ fn thousands_of_operations_on_one_label_are_decided() {
         .rposition(|o| matches!(o.result, Some(OpResponse::Get { value: Some(_), .. })))
         .unwrap();
     history[stale].result = Some(OpResponse::Get { value: Some("v1".to_owned()), revision: Some(1) });
-    assert!(matches!(linearizable::check(&history), Err(LinearizabilityError::NotLinearizable { .. })));
+    assert_matches!(linearizable::check(&history), Err(LinearizabilityError::NotLinearizable { .. }));
 }

@@ -15,6 +15,7 @@ use passquorum_simulation::directory::{FaultRates, SimulatedController};
 use passquorum_simulation::fact_log::{AppliedChange, Fact, FactLog};
 use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
+use std::assert_matches;
 use std::sync::Arc;
 
 const CONNECTION: ConnectionId = ConnectionId(uuid::Uuid::nil());
@@ -166,7 +167,7 @@ async fn a_request_arrives_though_its_sender_is_gone() {
     }
     assert_eq!(ledger.facts().len(), 1, "under way");
     controller.calm();
-    assert!(matches!(ledger.facts().as_slice(), [Fact::ChangeSent(..), Fact::ChangeApplied(0, ..)]));
+    assert_matches!(ledger.facts().as_slice(), [Fact::ChangeSent(..), Fact::ChangeApplied(0, ..)]);
 }
 
 #[tokio::test]

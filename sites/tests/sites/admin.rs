@@ -20,6 +20,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::RouteAccess;
 use passquorum_sites::admin::ROUTES;
+use std::assert_matches;
 use std::sync::Arc;
 
 fn config(world: &World) -> Arc<RealmConfig> {
@@ -454,5 +455,5 @@ async fn the_audit_says_who_changed_what() {
     }
     let state = world.consensus.state();
     let by = state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_))).unwrap();
-    assert!(matches!(by.actor, Actor::Administrator(_)));
+    assert_matches!(by.actor, Actor::Administrator(_));
 }

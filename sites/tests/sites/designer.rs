@@ -14,6 +14,7 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::WorkflowId;
+use std::assert_matches;
 use uuid::Uuid;
 
 /// *Forgot my password* of the fakes' policy.
@@ -289,7 +290,7 @@ async fn a_dry_run_tells_what_would_be_and_changes_nothing_but_the_audit() {
     assert_eq!(new.len(), 4, "one record for each name: {new:?}");
     for record in &new {
         assert_eq!(record.event, AuditEvent::WorkflowRehearsed(POLICY));
-        assert!(matches!(record.actor, Actor::Administrator(_)));
+        assert_matches!(record.actor, Actor::Administrator(_));
     }
     assert!(new[0].subject.is_some() && new[3].subject.is_none());
     let audit = browser.get("/admin/audit").await;

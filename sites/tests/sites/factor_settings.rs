@@ -19,6 +19,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::methods::credentials;
 use serde_json::json;
+use std::assert_matches;
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -231,9 +232,7 @@ async fn designer_combines_methods() {
         ("do", "save"),
     ];
     saved(&mut browser, &forgot(), &any_one).await;
-    assert!(
-        matches!(first_step(&world), Activity::AuthenticationMethods(methods) if methods.accepts_any_one())
-    );
+    assert_matches!(first_step(&world), Activity::AuthenticationMethods(methods) if methods.accepts_any_one());
 
     add_provider(&mut browser, "twilio_sms").await;
     let page = browser.get(&forgot()).await.html;

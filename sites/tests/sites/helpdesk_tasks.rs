@@ -36,6 +36,7 @@ use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::helpdesk::ROUTES;
+use std::assert_matches;
 use uuid::Uuid;
 
 pub(crate) const VERIFIED: CallerVerification =
@@ -260,7 +261,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
         let written = || state.audit().filter(|record| record.seq > seen);
         assert!(written().count() > 0, "{path} leaves no record");
         for record in written() {
-            assert!(matches!(record.actor, Actor::Helpdesk(_)), "{path}: {record:?}");
+            assert_matches!(record.actor, Actor::Helpdesk(_), "{path}: {record:?}");
             assert_eq!(record.subject, Some(subject), "{path}: {record:?}");
         }
         assert!(written().next().unwrap().detail.is_some(), "{path}");

@@ -3,6 +3,7 @@
 use openraft::RaftLogReader as _;
 use passquorum_storage::raft_types::{Membership, NodeInfo, Vote};
 use passquorum_storage::{RaftStore, StoreError};
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use tempfile::TempDir;
@@ -50,7 +51,7 @@ async fn a_directory_with_a_member_is_not_changed() {
     let directory = TempDir::new().unwrap();
     found(directory.path(), some()).await.unwrap();
     let again = found(directory.path(), Notes::default()).await;
-    assert!(matches!(again, Err(StoreError::Refused(_))), "{again:?}");
+    assert_matches!(again, Err(StoreError::Refused(_)));
     let RaftStore { state, .. } = open(directory.path()).unwrap();
     assert_eq!(state.subscribe().borrow().machine, some());
 }

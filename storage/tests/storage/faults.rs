@@ -5,6 +5,7 @@ use openraft::{RaftLogReader, RaftSnapshotBuilder};
 use passquorum_storage::engine::{CrashMode, WriteFault};
 use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{MemoryDisk, RaftStore, StoreError};
+use std::assert_matches;
 
 use crate::state_machine::{Config, Notes, append, id, note, notes};
 
@@ -50,7 +51,7 @@ async fn an_incomplete_batch_is_detected() {
     disk.raft.ignore_syncs(true);
     append(&mut open(&disk).log, vec![note(0, "large", vec![1; 20_000])]).await.unwrap();
     disk.crash(CrashMode::TearLast(3));
-    assert!(matches!(refused(&disk), StoreError::Corrupt { component: "log", .. }));
+    assert_matches!(refused(&disk), StoreError::Corrupt { component: "log", .. });
 }
 
 #[tokio::test]
@@ -104,7 +105,7 @@ async fn every_flipped_bit_in_the_log_is_detected() {
     for key in keys {
         for bit in [0, 17, 101, 130] {
             assert!(disk.raft.flip_bit(&key, bit));
-            assert!(matches!(refused(&disk), StoreError::Corrupt { .. }), "bit {bit} of {key:?}");
+            assert_matches!(refused(&disk), StoreError::Corrupt { .. }, "bit {bit} of {key:?}");
             disk.raft.flip_bit(&key, bit);
         }
     }
@@ -121,7 +122,7 @@ async fn a_missing_entry_is_detected_at_opening_and_while_reading() {
     let error = log.try_get_log_entries(0..5).await.unwrap_err().to_string();
     assert!(error.contains("entry 2 part 0 is missing"), "{error}");
     drop(log);
-    assert!(matches!(refused(&disk), StoreError::Corrupt { component: "log", .. }));
+    assert_matches!(refused(&disk), StoreError::Corrupt { component: "log", .. });
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
 //! Tests the journal beside the engine in memory, with damaged files, and the move of a log between the engines.
 
+use std::assert_matches;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -110,8 +111,9 @@ fn purged_segments_are_deleted_and_their_vote_stays() {
     drop(journal);
     assert_eq!(pairs(&open(directory.path()).unwrap()), pairs(&model));
     fs::write(directory.path().join("log/0000000001.segment"), first).unwrap();
-    assert!(
-        matches!(open(directory.path()), Err(StoreError::Corrupt { .. })),
+    assert_matches!(
+        open(directory.path()),
+        Err(StoreError::Corrupt { .. }),
         "an old segment is not mixed in"
     );
 }
@@ -143,10 +145,10 @@ fn a_journal_without_any_one_of_its_files_or_with_an_empty_segment_is_refused() 
     for file in files {
         let moved = directory.path().join("aside");
         fs::rename(&file, &moved).unwrap();
-        assert!(matches!(open(directory.path()), Err(StoreError::Corrupt { .. })), "{}", file.display());
+        assert_matches!(open(directory.path()), Err(StoreError::Corrupt { .. }), "{}", file.display());
         if file.extension().is_some() {
             fs::write(&file, "").unwrap();
-            assert!(matches!(open(directory.path()), Err(StoreError::Corrupt { .. })), "{}", file.display());
+            assert_matches!(open(directory.path()), Err(StoreError::Corrupt { .. }), "{}", file.display());
         }
         fs::rename(&moved, &file).unwrap();
     }
@@ -166,7 +168,7 @@ fn every_damaged_or_missing_byte_of_durable_data_is_detected_and_the_file_stays_
         flipped[at] ^= 0x20;
         for bad in [flipped, good[..at].to_vec()] {
             fs::write(&file, &bad).unwrap();
-            assert!(matches!(open(directory.path()), Err(StoreError::Corrupt { .. })), "byte {at}");
+            assert_matches!(open(directory.path()), Err(StoreError::Corrupt { .. }), "byte {at}");
             assert_eq!(fs::read(&file).unwrap(), bad);
         }
     }
@@ -231,10 +233,10 @@ fn after_a_failed_write_the_journal_confirms_nothing() {
     (0..4).for_each(|number| journal.write(megabyte(number), Durability::Buffered).unwrap());
     let obstacle = directory.path().join("log/0000000002.segment");
     fs::create_dir(&obstacle).unwrap();
-    assert!(matches!(journal.write(put(b"V", b"1"), Durability::Synced), Err(StoreError::Io { .. })));
+    assert_matches!(journal.write(put(b"V", b"1"), Durability::Synced), Err(StoreError::Io { .. }));
     fs::remove_dir(&obstacle).unwrap();
-    assert!(matches!(journal.write(put(b"V", b"2"), Durability::Synced), Err(StoreError::Stopped(_))));
-    assert!(matches!(journal.sync(), Err(StoreError::Stopped(_))));
+    assert_matches!(journal.write(put(b"V", b"2"), Durability::Synced), Err(StoreError::Stopped(_)));
+    assert_matches!(journal.sync(), Err(StoreError::Stopped(_)));
 }
 
 #[tokio::test]
@@ -338,7 +340,7 @@ fn damage_is_found_while_the_journal_is_open() {
         let mut damaged = sound.clone();
         damaged[9] ^= 1;
         fs::write(&path, damaged).unwrap();
-        assert!(matches!(verify_log(directory.path()), Err(StoreError::Corrupt { .. })), "{file}");
+        assert_matches!(verify_log(directory.path()), Err(StoreError::Corrupt { .. }), "{file}");
         fs::write(&path, sound).unwrap();
     }
 }

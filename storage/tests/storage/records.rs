@@ -4,6 +4,7 @@ use openraft::storage::RaftLogStorage;
 use passquorum_storage::engine::CrashMode;
 use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{Durability, LogStore, MemoryDisk, PayloadKind, RaftStore, StoreError};
+use std::assert_matches;
 
 use crate::state_machine::{Config, Notes, append, notes};
 
@@ -53,5 +54,5 @@ async fn records_are_separate_from_the_log_and_a_damaged_one_is_detected() {
     drop(store);
     assert!(disk.raft.flip_bit(b"Nbeside", 100));
     let refused = log(&disk).records().read::<u64>(NUMBER, "beside").unwrap_err();
-    assert!(matches!(refused, StoreError::Corrupt { component: "record", .. }), "{refused}");
+    assert_matches!(refused, StoreError::Corrupt { component: "record", .. }, "{refused}");
 }

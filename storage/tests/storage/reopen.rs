@@ -6,6 +6,7 @@ use passquorum_storage::engine::MAX_VALUE_BYTES;
 use passquorum_storage::format::MAX_VERSION;
 use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{RaftStore, StoreError};
+use std::assert_matches;
 use tempfile::TempDir;
 
 use crate::state_machine::{self, Config, Notes, append, id, note, notes};
@@ -102,7 +103,7 @@ async fn a_purged_log_without_its_snapshot_is_refused() {
     }
     std::fs::remove_dir_all(directory.path().join("snapshots")).unwrap();
     let refused = state_machine::open(directory.path()).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { component: "applied state", .. }), "{refused}");
+    assert_matches!(refused, StoreError::Corrupt { component: "applied state", .. }, "{refused}");
 }
 
 #[tokio::test]
@@ -208,7 +209,7 @@ async fn a_directory_that_lost_its_log_is_refused() {
     }
     std::fs::remove_dir_all(directory.path().join("raft")).unwrap();
     let refused = state_machine::open(directory.path()).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { component: "log", .. }), "{refused}");
+    assert_matches!(refused, StoreError::Corrupt { component: "log", .. }, "{refused}");
     assert!(refused.to_string().contains("join again under a new id"), "{refused}");
 }
 

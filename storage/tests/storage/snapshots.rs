@@ -6,6 +6,7 @@ use passquorum_storage::engine::CrashMode;
 use passquorum_storage::snapshot::Snapshot;
 use passquorum_storage::{CellsDigest, MemoryDisk, RaftStore, SnapshotBody, StateStore, StoreError};
 use sha2::{Digest, Sha256};
+use std::assert_matches;
 use tempfile::TempDir;
 
 use crate::state_machine::{Config, Notes, append, id, note, notes, open};
@@ -119,7 +120,7 @@ async fn a_damaged_snapshot_replaces_nothing() {
     for length in [0, 3, good.len() / 2, good.len() - 1] {
         let mut body = to.begin_receiving_snapshot().unwrap();
         body.append(0, &good[..length]).unwrap();
-        assert!(matches!(body.verify(), Err(StoreError::Corrupt { .. })), "{length} bytes");
+        assert_matches!(body.verify(), Err(StoreError::Corrupt { .. }), "{length} bytes");
     }
     let mut longer = to.begin_receiving_snapshot().unwrap();
     longer.append(0, &good).unwrap();
@@ -144,8 +145,8 @@ async fn pieces_must_arrive_in_order() {
     let RaftStore { state, .. } = RaftStore::<Config, Notes>::open_in_memory(&MemoryDisk::default()).unwrap();
     let mut body = state.begin_receiving_snapshot().unwrap();
     body.append(0, b"abc").unwrap();
-    assert!(matches!(body.append(0, b"abc"), Err(StoreError::Refused(_))));
-    assert!(matches!(body.append(4, b"e"), Err(StoreError::Refused(_))));
+    assert_matches!(body.append(0, b"abc"), Err(StoreError::Refused(_)));
+    assert_matches!(body.append(4, b"e"), Err(StoreError::Refused(_)));
     assert_eq!(
         (body.len(), body.read_at(1, 9).unwrap(), body.read_at(9, 9).unwrap()),
         (3, b"bc".to_vec(), vec![])
@@ -254,7 +255,7 @@ async fn a_snapshot_that_was_damaged_on_disk_is_detected_at_opening() {
     }
     assert!(disk.snapshots.flip_bit(900));
     let refused = RaftStore::<Config, Notes>::open_in_memory(&disk).err().unwrap();
-    assert!(matches!(refused, StoreError::Corrupt { component: "snapshot", .. }), "{refused}");
+    assert_matches!(refused, StoreError::Corrupt { component: "snapshot", .. }, "{refused}");
 }
 
 #[tokio::test]

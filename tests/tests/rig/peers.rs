@@ -1,5 +1,6 @@
 //! HAProxy and etcd.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use passquorum_tests::ports;
@@ -24,6 +25,6 @@ async fn haproxy_with_an_invalid_ca_fails_cleanly() {
     let port = ports::block(2).unwrap();
     let nodes = [1, 2, 3].map(|_| "127.0.0.1:1".to_owned());
     let refused = HaProxy::as_shipped(&dir.path().join("haproxy"), port, &nodes, &authority).await;
-    assert!(matches!(refused, Err(RigError::Failed { output, .. }) if output.contains("ca-file")));
+    assert_matches!(refused, Err(RigError::Failed { output, .. }) if output.contains("ca-file"));
     assert_eq!(process::naming(dir.path()), Vec::<i32>::new());
 }

@@ -2,6 +2,7 @@
 
 use super::*;
 use data_encoding::HEXLOWER;
+use std::assert_matches;
 
 const ACCOUNT: NtlmCredentials<'_> = NtlmCredentials { domain: "Domain", user: "User", password: "Password" };
 const SERVER_NONCE: [u8; 8] = [0x01, 0x23, 0x45, 0x67, 0x89, 0xab, 0xcd, 0xef];
@@ -47,12 +48,13 @@ fn a_server_that_offers_less_gets_no_response() {
     let time = [(AV_TIMESTAMP, [1; 8].as_slice())];
     assert!(answer(NEGOTIATE_FLAGS, &time).is_ok());
     for bit in [0, 4, 5, 19, 23, 29, 30] {
-        assert!(
-            matches!(answer(NEGOTIATE_FLAGS & !(1 << bit), &time), Err(RpcError::Downgrade(_))),
+        assert_matches!(
+            answer(NEGOTIATE_FLAGS & !(1 << bit), &time),
+            Err(RpcError::Downgrade(_)),
             "bit {bit}"
         );
     }
-    assert!(matches!(answer(NEGOTIATE_FLAGS, &[]), Err(RpcError::Downgrade(_))));
+    assert_matches!(answer(NEGOTIATE_FLAGS, &[]), Err(RpcError::Downgrade(_)));
 }
 
 #[test]

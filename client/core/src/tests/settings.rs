@@ -7,6 +7,7 @@ use crate::site_selection::parse_timestamp;
 use crate::target_url::TargetUrl;
 use crate::texts::Text;
 use proptest::prelude::*;
+use std::assert_matches;
 use std::time::Duration;
 
 #[test]
@@ -39,7 +40,7 @@ fn a_wrong_value_is_named_and_leaves_the_others_in_force() {
         let mut values = PolicyValues::from([("EnableProxy".to_owned(), PolicyValue::Number(1))]);
         values.insert(name.to_owned(), PolicyValue::Other);
         let (settings, errors) = ClientSettings::from_values(&values);
-        assert!(matches!(&errors[..], [error] if error.to_string().starts_with(name)), "{name}: {errors:?}");
+        assert_matches!(&errors[..], [error] if error.to_string().starts_with(name), "{name}: {errors:?}");
         assert_eq!(settings.proxy.is_some(), name != "EnableProxy");
     }
     let error = ClientSettings::parse("LogLevel = 'loud'").unwrap_err();

@@ -5,6 +5,7 @@ use super::*;
 use crate::offline::OfflineResetError;
 use crate::store::ClientStoreError;
 use proptest::prelude::*;
+use std::assert_matches;
 use std::fs;
 
 impl World {
@@ -47,7 +48,7 @@ fn the_urls_are_remembered_while_no_controller_answers() {
     world.sync().unwrap();
     world.directory.is_down = true;
     world.pass(30 * DAY);
-    assert!(matches!(world.sync(), Err(SyncError::Directory(_))));
+    assert_matches!(world.sync(), Err(SyncError::Directory(_)));
     assert!(world.logged().contains("error cannot read the directory: no controller answers"));
     assert_eq!(urls(&world), ["https://s.corp.example:8443/PMUser/", "https://r.corp.example:8443/PMUser/"]);
     world.laptop.settings.attempts = 1;
@@ -82,7 +83,7 @@ fn a_crash_at_each_step_of_a_key_change_leaves_a_key_that_the_realm_knows() {
             let mut world = World::enrolled();
             world.offer("r", 2);
             world.directory.fails = Some((world.directory.writes + write, failure));
-            assert!(matches!(world.sync(), Err(SyncError::Publish(..))));
+            assert_matches!(world.sync(), Err(SyncError::Publish(..)));
             assert!(world.realm_can_answer(), "{write} {failure:?}");
             let drawn = world.laptop.hardware.draws.get();
             fs::write(world.laptop.path("state/keys.new"), "{\"form").unwrap();
@@ -99,13 +100,13 @@ fn a_key_that_cannot_be_stored_is_neither_published_nor_used() {
     world.offer("r", 2);
     let draft = world.laptop.path("state/keys.new");
     fs::create_dir(&draft).unwrap();
-    assert!(matches!(world.sync(), Err(SyncError::Store(_))));
+    assert_matches!(world.sync(), Err(SyncError::Store(_)));
     world.assert_settled_on(1);
 
     fs::remove_dir(&draft).unwrap();
     let blocked = draft.clone();
     world.directory.on_write = Some(Box::new(move || fs::create_dir(&blocked).unwrap()));
-    assert!(matches!(world.sync(), Err(SyncError::Store(_))));
+    assert_matches!(world.sync(), Err(SyncError::Store(_)));
     assert_eq!(world.published().unwrap().keys.len(), 2);
     assert!(world.realm_can_answer());
 
@@ -186,7 +187,7 @@ fn a_key_that_everybody_could_agree_on_is_refused() {
     let mut world = World::enrolled();
     let offer = OfflineOffer { key: "A".repeat(43).parse().unwrap(), origin: None };
     world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
-    assert!(matches!(world.sync(), Err(SyncError::WeakKey(_))));
+    assert_matches!(world.sync(), Err(SyncError::WeakKey(_)));
     world.assert_settled_on(1);
 }
 
@@ -195,7 +196,7 @@ fn a_computer_that_joined_again_makes_new_keys_and_a_renamed_one_keeps_them() {
     let mut world = World::enrolled();
     let first = world.published().unwrap().keys;
     world.directory.set(ACCOUNT, "sAMAccountName", &["NEW$"]);
-    assert!(matches!(world.sync(), Err(SyncError::NoAccount(_))));
+    assert_matches!(world.sync(), Err(SyncError::NoAccount(_)));
     world.laptop.client().sync(&mut world.directory, "new", "test 1.0").unwrap();
     assert_eq!((world.begin().computer.as_str(), &world.published().unwrap().keys), ("NEW", &first));
     world.join(Uuid::from_u128(77));
@@ -225,14 +226,14 @@ fn damaged_keys_are_replaced_but_those_of_a_newer_client_are_kept() {
     let mut world = World::enrolled();
     let keys = world.laptop.path("state/keys.json");
     fs::write(&keys, "\0\0\0").unwrap();
-    assert!(matches!(
+    assert_matches!(
         world.laptop.client().start_reset(&mut world.cache, "alice"),
         Err(OfflineResetError::Internal(_))
-    ));
+    );
     assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
     world.assert_settled_on(1);
     fs::write(&keys, r#"{"format":2,"content":[]}"#).unwrap();
-    assert!(matches!(world.sync(), Err(SyncError::Store(ClientStoreError::FormatTooNew(_, 2)))));
+    assert_matches!(world.sync(), Err(SyncError::Store(ClientStoreError::FormatTooNew(_, 2))));
 }
 
 #[test]

@@ -170,6 +170,7 @@ async fn spawn_and_wait(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     const PATIENT: ProcessLimits = ProcessLimits { timeout: Duration::from_secs(60), max_output_bytes: 1000 };
 
@@ -194,13 +195,13 @@ mod tests {
     #[tokio::test]
     async fn unresponsive_process_times_out() {
         let limits = ProcessLimits { timeout: Duration::from_millis(50), ..PATIENT };
-        assert!(matches!(shell("sleep 600", limits).await, Err(ProcessError::Timeout)));
-        assert!(matches!(shell("exec >&-; sleep 600", limits).await, Err(ProcessError::Timeout)));
+        assert_matches!(shell("sleep 600", limits).await, Err(ProcessError::Timeout));
+        assert_matches!(shell("exec >&-; sleep 600", limits).await, Err(ProcessError::Timeout));
     }
 
     #[tokio::test]
     async fn process_with_excessive_output_is_killed() {
-        assert!(matches!(shell("yes", PATIENT).await, Err(ProcessError::OutputTooLarge)));
+        assert_matches!(shell("yes", PATIENT).await, Err(ProcessError::OutputTooLarge));
     }
 
     /// The child keeps the output open, so reading ends only when the child ends.
@@ -212,7 +213,7 @@ mod tests {
 
     #[tokio::test]
     async fn missing_program_fails_to_start() {
-        assert!(matches!(run(Command::new("/nowhere"), b"", PATIENT).await.0, Err(ProcessError::Spawn(_))));
+        assert_matches!(run(Command::new("/nowhere"), b"", PATIENT).await.0, Err(ProcessError::Spawn(_)));
     }
 
     #[tokio::test]

@@ -27,6 +27,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::webhook::{EventGroup, SigningKey};
 use passquorum_sites_engine::profiles::logon_names::NamesByHash;
 use serde::Deserialize;
+use std::assert_matches;
 use std::collections::{BTreeSet, VecDeque};
 use std::future::pending;
 use std::sync::Mutex;
@@ -331,7 +332,7 @@ async fn every_record_comes_once_and_in_order_and_telling_adds_none() {
     let world = World::with_webhooks(&[&siem]).await;
     let last = world.record(250).await;
     let records = siem.records(last).await;
-    assert!(matches!(records[0].event, AuditEvent::ConfigChanged(_)), "the change that made it comes first");
+    assert_matches!(records[0].event, AuditEvent::ConfigChanged(_), "the change that made it comes first");
     assert_eq!((verify_chain(&records), records.len()), (Ok(()), 251));
     let progress = world.progress(&siem, |progress| progress.position == last).await;
     assert!(progress.delivered_at.is_some() && progress.failure.is_none());
@@ -465,5 +466,5 @@ async fn a_removed_webhook_gets_its_remaining_records_and_that_of_its_removal() 
     world.record(1).await;
     let records = siem.records(last + 1).await;
     assert_eq!((verify_chain(&records), records.len()), (Ok(()), 4));
-    assert!(matches!(records[3].event, AuditEvent::ConfigChanged(_)));
+    assert_matches!(records[3].event, AuditEvent::ConfigChanged(_));
 }

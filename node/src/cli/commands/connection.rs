@@ -182,11 +182,12 @@ pub(super) fn read_password() -> Result<SecretString, CliError> {
 mod tests {
     use super::*;
     use passquorum_domain::types::tls_failure::TlsFailure;
+    use std::assert_matches;
 
     #[test]
     fn a_server_that_demands_a_certificate_gets_no_default_kind() {
         let demand = DirectoryErrorKind::Tls(TlsFailure::ClosedAfterCertificateRequest);
         assert!(choose_kind(Some(Err(demand))).is_err());
-        assert!(matches!(choose_kind(Some(Err(DirectoryErrorKind::Unreachable))), Ok(None)));
+        assert_matches!(choose_kind(Some(Err(DirectoryErrorKind::Unreachable))), Ok(None));
     }
 }

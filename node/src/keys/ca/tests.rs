@@ -2,6 +2,7 @@
 
 use super::*;
 use passquorum_domain::state::instance::NodeRole;
+use std::assert_matches;
 use x509_parser::extensions::GeneralName;
 
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
@@ -40,10 +41,10 @@ fn a_request_that_its_key_did_not_sign_and_hosts_that_are_no_names_are_refused()
     let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
     let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
     let bad_host = authority.sign(&csr, &identity(), &["a b".to_owned()], [5; 16], VALID);
-    assert!(matches!(bad_host, Err(CaError::BadName(_))));
+    assert_matches!(bad_host, Err(CaError::BadName(_)));
     for bad_name in ["", "-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----\n"] {
         let refused = authority.sign(bad_name, &identity(), &[], [5; 16], VALID);
-        assert!(matches!(refused, Err(CaError::BadRequest(_))));
+        assert_matches!(refused, Err(CaError::BadRequest(_)));
     }
 }
 
@@ -84,7 +85,7 @@ fn dmz_nodes_cannot_get_the_shared_internal_name() {
     let outside = names(NodeRole::DmzLearner, "pw.example.com").unwrap();
     assert!(outside.contains("(perimeter.passquorum)") && !outside.contains("(node.passquorum)"));
     let refused = names(NodeRole::DmzLearner, "node.passquorum").unwrap_err();
-    assert!(matches!(refused, CaError::ReservedName(_)), "{refused}");
+    assert_matches!(refused, CaError::ReservedName(_), "{refused}");
 }
 
 #[test]

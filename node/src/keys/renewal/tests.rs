@@ -10,6 +10,7 @@ use passquorum_domain::ports::ProposeError;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_raft::PeerIdentity;
+use std::assert_matches;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use tokio::sync::watch;
 
@@ -271,7 +272,7 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
         plan: Mutex::new(*world.renewal.plan.lock().await),
     };
     let refused = misled.renew(&SystemEntropy, Actor::Realm).await;
-    assert!(matches!(refused, Err(RenewalError::UnknownCa)), "{refused:?}");
+    assert_matches!(refused, Err(RenewalError::UnknownCa));
     assert_eq!(world.on_disk().tls.certificate, renewed);
 }
 

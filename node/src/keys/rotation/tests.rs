@@ -15,6 +15,7 @@ use passquorum_domain::state::{CellKey, StateCell};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 const ONE: NodeId = NodeId(1);
@@ -185,7 +186,7 @@ async fn where_no_more_keys_may_be_kept_a_new_one_is_refused_and_the_rest_is_sti
     let keys = RealmKeys { older, due: true, ..state.keys().unwrap().clone() };
     state.restore_cell(CellKey::Keys, StateCell::Keys(keys)).unwrap();
     assert!(is_blocked(&state));
-    assert!(matches!(next_step(&state, KeyedHash([0; 32])), RotationStep::Reseal(_, 2)));
+    assert_matches!(next_step(&state, KeyedHash([0; 32])), RotationStep::Reseal(_, 2));
     world.care.consensus = Arc::new(FakeConsensus::with_state(state));
-    assert!(matches!(world.care.rotate(Actor::Realm).await, Err(RotationStepError::TooManyKeys)));
+    assert_matches!(world.care.rotate(Actor::Realm).await, Err(RotationStepError::TooManyKeys));
 }

@@ -4,6 +4,7 @@ use super::*;
 use crate::host::env::SystemEntropy;
 use proptest::prelude::*;
 use secrecy::{ExposeSecret as _, SecretString};
+use std::assert_matches;
 use std::io::Write as _;
 use std::sync::LazyLock;
 use uuid::Uuid;
@@ -67,9 +68,9 @@ fn streamed_read_must_consume_the_exact_length() {
         clear.finish()
     };
     read(70_000).unwrap();
-    assert!(matches!(read(69_999), Err(SealedFileError::TrailingBytes)));
-    assert!(matches!(read(10), Err(SealedFileError::TrailingBytes)));
-    assert!(matches!(read(70_001), Err(SealedFileError::Inconsistent(_))));
+    assert_matches!(read(69_999), Err(SealedFileError::TrailingBytes));
+    assert_matches!(read(10), Err(SealedFileError::TrailingBytes));
+    assert_matches!(read(70_001), Err(SealedFileError::Inconsistent(_)));
 }
 
 #[test]
@@ -79,14 +80,14 @@ fn a_file_that_is_cut_anywhere_is_refused_as_cut() {
     let begin = whole.preamble.len() + 32;
     for length in [begin, begin + 3, begin + 5, begin + 70, begin + 5 + 65_552, bytes.len() - 1] {
         let error = opened(&bytes[..length]).unwrap_err();
-        assert!(matches!(error, SealedFileError::Truncated(1..)), "{length}: {error}");
+        assert_matches!(error, SealedFileError::Truncated(1..), "{length}: {error}");
         assert!(error.to_string().contains("PQ-FILE-DAMAGED"));
     }
     for length in 8..begin {
         let error = opened(&bytes[..length]).unwrap_err();
-        assert!(matches!(error, SealedFileError::Truncated(0)), "{length}: {error}");
+        assert_matches!(error, SealedFileError::Truncated(0), "{length}: {error}");
     }
-    assert!(matches!(opened(&bytes[..7]).unwrap_err(), SealedFileError::NotSealed));
+    assert_matches!(opened(&bytes[..7]).unwrap_err(), SealedFileError::NotSealed);
 }
 
 #[test]
@@ -99,33 +100,33 @@ fn chunks_are_bound_to_position_and_file() {
     let second = begin + chunk..begin + 2 * chunk;
     let put_together =
         [&one[..begin], &one[second.clone()], &one[first.clone()], &one[second.end..]].concat();
-    assert!(matches!(opened(&put_together), Err(SealedFileError::Damaged(1))));
+    assert_matches!(opened(&put_together), Err(SealedFileError::Damaged(1)));
     let of_another = [&one[..first.end], &other[second.clone()], &one[second.end..]].concat();
-    assert!(matches!(opened(&of_another), Err(SealedFileError::Damaged(2))));
+    assert_matches!(opened(&of_another), Err(SealedFileError::Damaged(2)));
     let left_out = [&one[..first.end], &one[second.end..]].concat();
-    assert!(matches!(opened(&left_out), Err(SealedFileError::Damaged(2))));
+    assert_matches!(opened(&left_out), Err(SealedFileError::Damaged(2)));
     let mut ended_early = one[..second.end].to_vec();
     ended_early[second.start] = 1;
-    assert!(matches!(opened(&ended_early), Err(SealedFileError::Damaged(2))));
+    assert_matches!(opened(&ended_early), Err(SealedFileError::Damaged(2)));
     let longer = [one.as_slice(), b"x"].concat();
-    assert!(matches!(opened(&longer), Err(SealedFileError::TrailingBytes)));
+    assert_matches!(opened(&longer), Err(SealedFileError::TrailingBytes));
 }
 
 #[test]
 fn another_format_another_file_and_other_contents_are_named() {
     let mut newer = to_key(b"x");
     newer[9] = 2;
-    assert!(matches!(opened(&newer), Err(SealedFileError::Format(2))));
-    assert!(matches!(opened(b"SQLite format 3"), Err(SealedFileError::NotSealed)));
+    assert_matches!(opened(&newer), Err(SealedFileError::Format(2)));
+    assert_matches!(opened(b"SQLite format 3"), Err(SealedFileError::NotSealed));
     let mut huge = to_key(b"x");
     huge[10] = 0xff;
-    assert!(matches!(opened(&huge), Err(SealedFileError::HeaderSize(0xff00_0000..))));
+    assert_matches!(opened(&huge), Err(SealedFileError::HeaderSize(0xff00_0000..)));
     let file = SealedFile::read(newer.as_slice());
     assert!(file.is_err());
     let bytes = to_key(b"x");
     let file = SealedFile::read(bytes.as_slice()).unwrap();
     let wrong = file.open(&KEY, SealedFileKind::Configuration).map(drop).unwrap_err();
-    assert!(matches!(wrong, SealedFileError::WrongKind { .. }), "{wrong}");
+    assert_matches!(wrong, SealedFileError::WrongKind { .. }, "{wrong}");
 }
 
 #[test]
@@ -139,17 +140,17 @@ fn only_the_right_passphrase_or_key_opens_a_file_and_the_error_says_which_is_nee
     let plaintext = file.open(&right, SealedFileKind::Backup).unwrap().read_all(10).unwrap();
     assert_eq!(plaintext.as_slice(), b"clear");
     let wrong = RecipientSecret::Passphrase(SecretString::from("correct horse battery stable"));
-    assert!(matches!(key(wrong), Err(SealedFileError::WrongPassphrase)));
-    assert!(matches!(key(RecipientSecret::Key(same(&KEY))), Err(SealedFileError::NeedsPassphrase)));
+    assert_matches!(key(wrong), Err(SealedFileError::WrongPassphrase));
+    assert_matches!(key(RecipientSecret::Key(same(&KEY))), Err(SealedFileError::NeedsPassphrase));
 
     let bytes = to_key(b"clear");
     let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().private_key(secret);
-    assert!(matches!(
+    assert_matches!(
         key(RecipientSecret::Key(WrapKey::generate(&SystemEntropy))),
         Err(SealedFileError::WrongKey(_))
-    ));
+    );
     let passphrase = RecipientSecret::Passphrase(SecretString::from("correct horse battery staple"));
-    assert!(matches!(key(passphrase), Err(SealedFileError::NeedsKey(_))));
+    assert_matches!(key(passphrase), Err(SealedFileError::NeedsKey(_)));
 }
 
 #[test]
@@ -169,7 +170,7 @@ fn recipients_and_keys_read_back_and_costs_are_bounded() {
         assert_eq!(parsed, Err(ParseRecipientError::Costs), "{costs}");
     }
     let mistyped = format!("pqr1.{public}.x").parse::<Recipient>();
-    assert!(matches!(mistyped, Err(ParseRecipientError::Checksum(_))));
+    assert_matches!(mistyped, Err(ParseRecipientError::Checksum(_)));
     for bad in ["", "pqr1.", "pqr1.AAAA", &format!("pqr2.{public}")] {
         assert_eq!(bad.parse::<Recipient>(), Err(ParseRecipientError::Malformed), "{bad}");
     }

@@ -12,6 +12,7 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
+use std::assert_matches;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 struct NoMember;
@@ -222,10 +223,8 @@ async fn a_bad_request_is_named_and_does_not_use_the_token_up() {
         let (mut request, _) = request(&token);
         change(&mut request);
         let error = world.admission.admit(request, FeatureLevel::CURRENT).await.unwrap_err();
-        assert!(
-            matches!(&error, AdmissionError::BadRequest { field: named, .. } if *named == field),
-            "{error}"
-        );
+        assert_matches!(&error, AdmissionError::BadRequest { field: named, .. } if *named == field,
+            "{error}");
     }
     world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
 }

@@ -8,6 +8,7 @@ use passquorum_domain::policy::workflow::{Activity, CustomActivity, WorkflowKind
 use passquorum_domain::types::ids::{RealmId, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use proptest::prelude::*;
+use std::assert_matches;
 use std::sync::LazyLock;
 use uuid::Uuid;
 
@@ -143,9 +144,7 @@ fn each_kind_of_tampering_is_reported() {
     assert!(TEST.read(&TEST.sign(contents, SIGNATURE_PURPOSE)).is_ok());
     // A second signature below a signed text covers both.
     let stacked = PRODUCTION.sign(&format!("{text}\n"), SIGNATURE_PURPOSE);
-    assert!(
-        matches!(why(&stacked), BundleError::UntrustedSigner(signer) if signer.fingerprint == PRODUCTION.fingerprint())
-    );
+    assert_matches!(why(&stacked), BundleError::UntrustedSigner(signer) if signer.fingerprint == PRODUCTION.fingerprint());
 }
 
 #[test]

@@ -197,6 +197,7 @@ mod tests {
     use super::*;
     use crate::config::OtlpSignals;
     use crate::http::client::tests::server_of;
+    use std::assert_matches;
     use std::os::unix::fs::PermissionsExt as _;
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     use tokio::net::TcpListener;
@@ -282,7 +283,7 @@ mod tests {
         assert!(request.starts_with("post /base/v1/traces http/1.1\r\n"), "{request}");
         assert!(request.contains("content-type: application/x-protobuf\r\n"), "{request}");
         let (answered, request) = post("another.example", "").await;
-        assert!(matches!(answered, Err(PostError::Send(SendError::Untrusted(_)))), "{answered:?}");
+        assert_matches!(answered, Err(PostError::Send(SendError::Untrusted(_))));
         assert_eq!(request, None, "nothing was sent");
     }
 

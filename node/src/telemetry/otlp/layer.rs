@@ -154,6 +154,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
 mod tests {
     use super::super::queue::{self, ExportCounters};
     use super::*;
+    use std::assert_matches;
     use std::sync::Arc;
     use tracing_subscriber::layer::SubscriberExt as _;
 
@@ -215,9 +216,9 @@ mod tests {
     #[test]
     fn only_enabled_signals_from_other_threads_are_exported() {
         let logs = heard(OtlpSignals { logs: true, traces: false }, act);
-        assert!(matches!(logs.as_slice(), [OtlpRecord::Log(_), OtlpRecord::Log(_)]), "{logs:?}");
+        assert_matches!(logs.as_slice(), [OtlpRecord::Log(_), OtlpRecord::Log(_)], "{logs:?}");
         let traces = heard(OtlpSignals { logs: false, traces: true }, act);
-        assert!(matches!(traces.as_slice(), [OtlpRecord::Span(_), OtlpRecord::Span(_)]), "{traces:?}");
+        assert_matches!(traces.as_slice(), [OtlpRecord::Span(_), OtlpRecord::Span(_)], "{traces:?}");
         let sending = std::thread::spawn(|| {
             exclude_current_thread();
             heard(OtlpSignals { logs: true, traces: false }, act).len()

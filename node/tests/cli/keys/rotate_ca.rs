@@ -6,6 +6,7 @@ use crate::program::{run, start_node};
 use crate::realm::{Realm, until};
 use passquorum_tests::rig::https::{self, Trust};
 use serde_json::{Value, json};
+use std::assert_matches;
 
 /// Repeats the command until the replacement is in this phase and waits for these nodes.
 async fn advance(realm: &Realm, options: &[&str], phase: &str, waiting_for: &[u64]) -> Value {
@@ -14,7 +15,7 @@ async fn advance(realm: &Realm, options: &[&str], phase: &str, waiting_for: &[u6
         [&["key", "rotate-ca", "--json", "--wait", "0", "--dir", dir.as_str()][..], options].concat();
     until(&format!("the phase is {phase}, and waits for {waiting_for:?}"), || async {
         let ran = run(&arguments);
-        assert!(matches!(ran.code, 0 | 2), "{}", ran.err);
+        assert_matches!(ran.code, 0 | 2, "{}", ran.err);
         let output: Value = serde_json::from_str(&ran.out).ok()?;
         (output["ca"]["phase"] == phase && output["ca"]["waiting_for"] == json!(waiting_for))
             .then_some(output)

@@ -17,6 +17,7 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, EmailId, JoinTokenId, NodeId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
+use std::assert_matches;
 use uuid::Uuid;
 
 const ONE: NodeId = NodeId(1);
@@ -255,7 +256,7 @@ fn an_older_key_is_given_up_only_when_nothing_in_the_state_needs_it() {
     world.act(retire(1)).unwrap();
     assert_eq!(world.keys().older, []);
     assert_eq!(world.count(&AuditEvent::KeyRetired(1)), 1);
-    assert!(matches!(world.put_connection(sealed(1, 7)), Err(Rejection::InvalidConfig(_))));
+    assert_matches!(world.put_connection(sealed(1, 7)), Err(Rejection::InvalidConfig(_)));
     world.put_connection(sealed(2, 7)).unwrap();
 }
 

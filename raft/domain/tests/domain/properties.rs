@@ -14,6 +14,7 @@ use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
@@ -322,7 +323,7 @@ fn locked_out_attacker_adds_no_audit_records() {
         let before = state.totals().audit_seq;
         let guess = command(1_000 + number, START, count(number, 1));
         let refused = state.apply(Command { actor, ..guess }).outcome;
-        assert!(matches!(refused, Err(Rejection::Locked { .. })));
+        assert_matches!(refused, Err(Rejection::Locked { .. }));
         state.totals().audit_seq - before
     };
     assert_eq!(adds(800, Actor::Anonymous), 0);

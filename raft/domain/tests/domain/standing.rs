@@ -12,6 +12,7 @@ use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
+use std::assert_matches;
 use uuid::Uuid;
 
 struct World {
@@ -69,7 +70,7 @@ fn two() -> World {
 fn a_removal_is_decided_once_and_then_done_once() {
     let mut world = two();
     world.act(Action::BeginRemoval(TWO)).unwrap();
-    assert!(matches!(world.standing(TWO), InstanceStatus::Leaving(_)));
+    assert_matches!(world.standing(TWO), InstanceStatus::Leaving(_));
     assert!(world.state.key_wrap(TWO).is_some(), "it takes part until it is removed");
     assert_eq!(world.act(Action::BeginRemoval(TWO)), Err(Rejection::NotFound));
     assert_eq!(world.act(Action::SetNodeRole(TWO, NodeRole::Voter)), Err(Rejection::NotFound));

@@ -15,6 +15,7 @@ use passquorum_domain::types::ids::{NodeId, WebhookId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::{EventGroup, ReceiverUrl, RecordFormat, Webhook, WebhookUrl};
+use std::assert_matches;
 use uuid::Uuid;
 
 struct World {
@@ -103,7 +104,7 @@ fn a_new_webhook_begins_with_the_change_that_made_it_and_one_that_is_gone_leaves
     world.configure(vec![one.clone()]);
     assert_eq!(world.progress(&one).position, before);
     let first = world.state.next_batch(&one, None).unwrap();
-    assert!(matches!(first.records[..], [record] if matches!(record.event, AuditEvent::ConfigChanged(_))));
+    assert_matches!(first.records[..], [record] if matches!(record.event, AuditEvent::ConfigChanged(_)));
     world.record(SIGNED_IN, 3);
     // A webhook keeps its identity when its name and address change.
     let moved = Webhook { name: "Other".into(), url: "https://other".parse().unwrap(), ..one.clone() };

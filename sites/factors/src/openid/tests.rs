@@ -11,6 +11,7 @@ use proptest::prelude::*;
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, Ed25519KeyPair, KeyPair as _};
 use serde_json::{Value, json};
+use std::assert_matches;
 use std::sync::Mutex;
 
 const URL: &str = "https://id.example.com/corp";
@@ -150,8 +151,8 @@ fn each_of_the_four_algorithms_opens_its_own_token_and_no_changed_one() {
 #[test]
 fn a_token_without_a_signature_or_with_a_shared_secret_is_refused() {
     let refused = |header: Value| open(keys(), &signed(&header, &json!({}))).unwrap_err();
-    assert!(matches!(refused(json!({ "alg": "none" })), OpenIdError::Algorithm(_)));
-    assert!(matches!(refused(json!({ "alg": "HS256" })), OpenIdError::Algorithm(_)));
+    assert_matches!(refused(json!({ "alg": "none" })), OpenIdError::Algorithm(_));
+    assert_matches!(refused(json!({ "alg": "HS256" })), OpenIdError::Algorithm(_));
     assert_eq!(refused(json!({ "alg": "ES256" })), OpenIdError::Signature);
     assert_eq!(refused(json!({ "alg": "EdDSA", "kid": "b" })), OpenIdError::Signature);
     assert_eq!(refused(json!({ "alg": "EdDSA", "crit": ["b64"] })), OpenIdError::Malformed);
@@ -209,7 +210,7 @@ async fn a_refusal_of_userinfo_leaves_a_user_without_groups_but_none_without_a_n
     played.issuer.groups_claim = Some("groups".into());
     assert_eq!(played.sign_in(None, "").await.unwrap().groups, [].into());
     played.claims = changed(played.claims, &json!({ "email": null }));
-    assert!(matches!(played.sign_in(None, "").await, Err(OpenIdError::Status(_, 401))));
+    assert_matches!(played.sign_in(None, "").await, Err(OpenIdError::Status(_, 401)));
 }
 
 #[tokio::test]
@@ -220,7 +221,7 @@ async fn userinfo_adds_claims_about_the_same_subject_only() {
     let identity = played.sign_in(None, "").await.unwrap();
     assert_eq!((identity.value.as_str(), identity.groups), ("b@example.com", ["admins".to_owned()].into()));
     played.userinfo["email_verified"] = json!(false);
-    assert!(matches!(played.sign_in(None, "").await, Err(OpenIdError::Unverified(_))));
+    assert_matches!(played.sign_in(None, "").await, Err(OpenIdError::Unverified(_)));
     played.userinfo["sub"] = json!("2");
     assert_eq!(played.sign_in(None, "").await, Err(OpenIdError::SubjectMismatch));
 }
@@ -228,12 +229,12 @@ async fn userinfo_adds_claims_about_the_same_subject_only() {
 #[tokio::test]
 async fn the_issuer_must_be_the_same_everywhere_and_keep_to_tls() {
     let other = Played::publishing(&json!({ "issuer": format!("{URL}/") }));
-    assert!(matches!(other.sign_in(None, "").await, Err(OpenIdError::IssuerMismatch(_))));
+    assert_matches!(other.sign_in(None, "").await, Err(OpenIdError::IssuerMismatch(_)));
     let plain = Played::publishing(&json!({ "token_endpoint": "http://127.0.0.1/token" }));
     assert_eq!(plain.sign_in(None, "").await, Err(OpenIdError::NoTls));
     let naming = Played::publishing(&json!({ "authorization_response_iss_parameter_supported": true }));
     assert_eq!(naming.sign_in(None, "").await, Err(OpenIdError::MissingIssuer));
-    assert!(matches!(naming.sign_in(None, "&iss=other").await, Err(OpenIdError::IssuerMismatch(_))));
+    assert_matches!(naming.sign_in(None, "&iss=other").await, Err(OpenIdError::IssuerMismatch(_)));
     assert_eq!(naming.last_request.lock().unwrap().1, "", "the code was not sent");
     assert!(naming.sign_in(None, &format!("&iss={URL}")).await.is_ok());
 }

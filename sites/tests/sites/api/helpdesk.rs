@@ -31,6 +31,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_sites::PeerAddress;
 use passquorum_sites_engine::visitor::session::STAFF_SESSION_TTL;
 use serde_json::{Value, json};
+use std::assert_matches;
 use uuid::Uuid;
 
 /// The software of a service desk, with an operator who has signed in.
@@ -147,7 +148,7 @@ async fn an_operator_verifies_a_caller_and_helps_them_with_each_request_on_anoth
 
     let state = helpdesk.world().consensus.state();
     let last = state.audit().next_back().unwrap();
-    assert!(matches!(last.actor, Actor::Helpdesk(_)), "{last:?}");
+    assert_matches!(last.actor, Actor::Helpdesk(_), "{last:?}");
     let open = |detail| helpdesk.world().vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap();
     let mut notes = state.audit().filter_map(|record| record.detail.as_ref()).map(open);
     let note = b"EXAMPLE\\alice, by Hilda Help by way of API token 00000000";

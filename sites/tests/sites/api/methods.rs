@@ -14,6 +14,7 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use serde_json::{Value, json};
+use std::assert_matches;
 
 /// alice has questions and an app, bob only questions, and root only an app.
 async fn realm() -> Api {
@@ -93,7 +94,7 @@ async fn removing_a_staff_method_sends_an_email() {
     assert_eq!(sent, ["root@corp.example: A method was removed from your account"]);
     let state = api.consensus.state();
     let record = state.audit().find(|one| matches!(one.event, AuditEvent::CredentialRemoved(_))).unwrap();
-    assert!(matches!(record.actor, Actor::ApiToken(_)), "{record:?}");
+    assert_matches!(record.actor, Actor::ApiToken(_), "{record:?}");
 }
 
 #[tokio::test]

@@ -4,6 +4,7 @@ use super::Api;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use serde_json::json;
+use std::assert_matches;
 
 #[tokio::test]
 async fn missing_nodes_block_finishing_the_upgrade() {
@@ -35,10 +36,8 @@ async fn a_drill_is_recorded() {
     }
     let state = api.consensus.state();
     let last: Vec<_> = state.audit().rev().take(2).map(|record| &record.event).collect();
-    assert!(
-        matches!(last[0], AuditEvent::DrillEnded { drill, ok: false } if drill.as_str() == "kill-leader")
-    );
-    assert!(matches!(last[1], AuditEvent::DrillBegun { .. }));
+    assert_matches!(last[0], AuditEvent::DrillEnded { drill, ok: false } if drill.as_str() == "kill-leader");
+    assert_matches!(last[1], AuditEvent::DrillBegun { .. });
     for bad in [
         json!({ "event": "begun", "drill": "no name" }),
         json!({ "event": "begun", "drill": "a", "ok": true }),

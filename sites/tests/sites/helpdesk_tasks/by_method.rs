@@ -7,6 +7,7 @@ use passquorum_domain::state::audit::AuditRecord;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_factors::totp;
 use passquorum_sites_engine::audit::note::split_detail;
+use std::assert_matches;
 
 const VERIFY: &str = "/helpdesk/verify";
 const FORCE: &str = "/helpdesk/force-change";
@@ -160,7 +161,7 @@ async fn an_app_code_verifies_a_caller_once_with_each_request_at_another_node() 
         assert!(page.html.contains("You have verified the caller."), "{}", page.html);
     }
     let (record, note) = last_record(&world);
-    assert!(matches!((record.event, record.actor), (AuditEvent::CallerVerified { .. }, Actor::Helpdesk(_))));
+    assert_matches!((record.event, record.actor), (AuditEvent::CallerVerified { .. }, Actor::Helpdesk(_)));
     assert_eq!(note, "EXAMPLE\\alice, by Hilda Help: app");
     assert_eq!(act(&mut browser, FORCE, &named(&world, "alice", "3"), &[]).await.status, StatusCode::OK);
 
@@ -283,7 +284,7 @@ async fn a_user_who_never_registered_is_verified_in_another_way_with_a_reason_in
     let page = send(&world, &mut browser, "bob", &[REASON]).await;
     assert!(page.html.contains("/helpdesk/passcode") && !page.html.contains("desk phone"), "{}", page.html);
     let (record, note) = last_record(&world);
-    assert!(matches!(record.event, AuditEvent::CallerVerifiedAnotherWay { .. }));
+    assert_matches!(record.event, AuditEvent::CallerVerifiedAnotherWay { .. });
     assert_eq!(record.subject, Some(subject(&world, "bob")));
     assert_eq!(note, "EXAMPLE\\bob, by Hilda Help: Called back on the desk phone <b>");
     assert!(!is_verified(&mut browser, "alice").await);

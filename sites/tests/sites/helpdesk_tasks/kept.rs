@@ -4,6 +4,7 @@ use super::*;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions};
 use passquorum_domain::policy::qa::QuestionKind;
 use passquorum_domain::types::sealed::Sealed;
+use std::assert_matches;
 
 const SCHOOL: &str = "What was your first school called?";
 
@@ -48,7 +49,7 @@ async fn an_operator_who_sees_an_answer_is_in_the_audit_before_and_says_once_whe
     let state = world.consensus.state();
     let last = state.audit().next_back().unwrap();
     assert_eq!(last.event, AuditEvent::AnswersShown { answers: 1 });
-    assert!(matches!(last.actor, Actor::Helpdesk(_)));
+    assert_matches!(last.actor, Actor::Helpdesk(_));
     let counter = AttemptTarget::UnknownBrowsers(last.subject.unwrap());
     assert_eq!(state.counter(counter).unwrap().failures, 1, "it counts until the caller is verified");
 

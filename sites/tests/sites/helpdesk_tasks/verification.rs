@@ -1,6 +1,7 @@
 //! Caller verification by their answers: how attempts count, and how long and for whom a verification is valid.
 
 use super::*;
+use std::assert_matches;
 
 /// A world in which an operator sees what a caller has to be asked.
 async fn start_verification() -> (World, Browser, Page) {
@@ -47,7 +48,7 @@ async fn tasks_require_verification_per_operator_and_caller() {
     );
     let state = world.consensus.state();
     let last = state.audit().next_back().unwrap();
-    assert!(matches!((&last.event, &last.actor), (AuditEvent::CallerVerified { .. }, Actor::Helpdesk(_))));
+    assert_matches!((&last.event, &last.actor), (AuditEvent::CallerVerified { .. }, Actor::Helpdesk(_)));
     browser.node = world.node("n3");
     let page = act(&mut browser, "/helpdesk/force-change", &named(&world, "alice", "2"), &[]).await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
@@ -89,7 +90,7 @@ async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
     }
     let state = world.consensus.state();
     let failed = state.audit().rev().find(|record| record.event == AuditEvent::AttemptFailed).unwrap();
-    assert!(matches!(failed.actor, Actor::Helpdesk(_)), "the operator asked: {failed:?}");
+    assert_matches!(failed.actor, Actor::Helpdesk(_), "the operator asked: {failed:?}");
     let subject = failed.subject.unwrap();
     assert_eq!(state.counter(AttemptTarget::UnknownBrowsers(subject)).unwrap().failures, 4);
     let page = act(&mut browser, "/helpdesk/verify", &fields, &wrong).await;

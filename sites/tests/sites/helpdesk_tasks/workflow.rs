@@ -10,6 +10,7 @@ use passquorum_domain::ports::{ExtensionError, ScriptOutput, ScriptPhase};
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::audit::note::split_detail;
+use std::assert_matches;
 
 const FORM: &str = "/helpdesk/workflow";
 const RUN: &str = "/helpdesk/workflow/run";
@@ -177,7 +178,7 @@ async fn workflow_stops_at_the_first_failed_task() {
     }
     assert!(world.directory.changes.lock().unwrap().is_empty());
     assert!(world.directory.user("alice").record.status.disabled);
-    assert!(matches!(ends(&world)[..], [TicketResult::Failed { .. }]));
+    assert_matches!(ends(&world)[..], [TicketResult::Failed { .. }]);
 }
 
 #[tokio::test]

@@ -22,6 +22,7 @@ use passquorum_sites_engine::profiles::profile_store::{self, RegisteredProfile};
 use passquorum_sites_engine::profiles::user_count;
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::users::{self, credential_content};
+use std::assert_matches;
 
 pub(super) const HOME: &str = "ann@home.example";
 const PASSWORD: &str = "Alice-0ld-Secret";
@@ -190,10 +191,8 @@ async fn the_address_counts_only_as_the_added_method_of_an_ordinary_user_and_the
 
         let explained =
             explanation::explain(&world.ports(), &LoginName::parse("alice").unwrap()).await.unwrap();
-        assert!(
-            matches!(explained, PolicyExplanation::One { verdict, .. } if verdict.can_reset_outside == counts),
-            "{case}"
-        );
+        assert_matches!(explained, PolicyExplanation::One { verdict, .. } if verdict.can_reset_outside == counts,
+            "{case}");
         let page = find(&mut hilda(&world).await, "alice").await.html;
         assert_eq!(
             page.contains("in combination: Authenticator app, Private email address"),

@@ -19,6 +19,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{EmbeddedStore, HistoryKeys};
 use passquorum_sites_engine::audit::audit_text::history_entry;
+use std::assert_matches;
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -157,12 +158,12 @@ fn a_record_of_another_release_is_named_and_what_ends_in_a_record_is_refused() {
     let mut file = world.begin();
     file.write_all(&100_u32.to_be_bytes()).unwrap();
     let error = world.read(&file.finish().unwrap()).map(drop).unwrap_err();
-    assert!(matches!(error, SealedFileError::Inconsistent(_)), "{error}");
+    assert_matches!(error, SealedFileError::Inconsistent(_), "{error}");
 
     let mut file = world.begin();
     file.write_all(&u32::MAX.to_be_bytes()).unwrap();
     let error = world.read(&file.finish().unwrap()).map(drop).unwrap_err();
-    assert!(matches!(error, SealedFileError::Unreadable(_)), "{error}");
+    assert_matches!(error, SealedFileError::Unreadable(_), "{error}");
 }
 
 #[test]

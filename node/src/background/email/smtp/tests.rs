@@ -8,6 +8,7 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::tls_failure::TlsFailure;
 use proptest::prelude::*;
+use std::assert_matches;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
@@ -138,7 +139,7 @@ async fn no_answer_of_a_server_ends_the_node() {
                 &DataSentFlag::default(),
             )
             .await;
-        assert!(matches!(result, SendOutcome::Deferred(_)), "{result:?} to {}", answer.escape_ascii());
+        assert_matches!(result, SendOutcome::Deferred(_), "{result:?} to {}", answer.escape_ascii());
         served.await.unwrap();
     }
 }
@@ -179,12 +180,9 @@ async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
 async fn relay_refusing_the_node_does_not_fail_the_email() {
     for answer in ["550 5.7.1 Unable to relay", "554 5.7.1 <alice@corp.example>: Relay access denied"] {
         let result = refusing("RCPT", answer).await;
-        assert!(
-            matches!(
-                &result,
-                SendOutcome::Deferred(TransientError { kind: EmailDeliveryError::Relay(_), .. })
-            ),
-            "{result:?}"
+        assert_matches!(
+            &result,
+            SendOutcome::Deferred(TransientError { kind: EmailDeliveryError::Relay(_), .. })
         );
     }
     assert_eq!(refusing("RCPT", "550 5.4.1 Recipient address rejected").await, SendOutcome::Refused(550));
@@ -203,10 +201,7 @@ async fn a_refusal_has_the_servers_words_without_the_recipient() {
         ),
     ] {
         let result = refusing(command, answer).await;
-        assert!(
-            matches!(&result, SendOutcome::Deferred(error) if error.diagnostic == diagnostic),
-            "{result:?}"
-        );
+        assert_matches!(&result, SendOutcome::Deferred(error) if error.diagnostic == diagnostic);
     }
 }
 

@@ -3,6 +3,7 @@
 use super::super::reader::parse_elements;
 use super::*;
 use proptest::prelude::*;
+use std::assert_matches;
 
 fn plan(files: &[&str]) -> ImportPlan {
     let named = |(number, text): (usize, &&str)| (format!("file{number}"), text.as_bytes().to_vec());
@@ -69,13 +70,13 @@ fn a_file_that_is_none_says_what_to_do() {
     let refused = |bytes: &[u8]| ImportPlan::from_files(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
     assert_eq!(refused(b"\x00\x01\xff\xfe"), XmlReadError::NotText);
     assert!(refused(b"\xff\xfe<").to_string().contains("connection set"));
-    assert!(matches!(refused(b"{}"), XmlReadError::NotXml(_)));
+    assert_matches!(refused(b"{}"), XmlReadError::NotXml(_));
     let entity = "<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>";
-    assert!(matches!(refused(entity.as_bytes()), XmlReadError::NotXml(_)));
+    assert_matches!(refused(entity.as_bytes()), XmlReadError::NotXml(_));
     let deep = [&b"<a>".repeat(33)[..], &b"</a>".repeat(33)].concat();
     assert_eq!(refused(&deep), XmlReadError::TooDeep);
     let many = format!("<a>{}</a>", "<b/>".repeat(200_001));
-    assert!(matches!(refused(many.as_bytes()), XmlReadError::NotXml(_)));
+    assert_matches!(refused(many.as_bytes()), XmlReadError::NotXml(_));
 }
 
 #[test]
