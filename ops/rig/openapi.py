@@ -268,8 +268,10 @@ class Driver:
         shown = {name: value for name, value in headers.items() if name != "Authorization"}
         sent = f"{operation.method} {target} {shown} {(raw or b'')[:300]!r}"
         self.judge(self.document, operation, answer, sent)
-        if operation.id in self.released.operations:
-            self.judge(self.released, self.released.operations[operation.id], answer, f"{sent}, by a client of the release")
+        released = self.released.operations.get(operation.id)
+        # Its clients send no body to an operation that had none.
+        if released and (raw is None or released.body or not operation.body):
+            self.judge(self.released, released, answer, f"{sent}, by a client of the release")
         self.seen[operation.id].append(answer.status)
         return answer, unsure, sent
 
@@ -868,6 +870,7 @@ class Recipes:
 
     def finaliseUpgrade(self):
         self.get("finaliseUpgrade", [200, 409])
+        self.get("finaliseUpgrade", body={"dry_run": True})
 
     def removePoint(self):
         self.get("removePoint", [404], body={"dn": "CN=nothing,CN=One Identity,CN=System,DC=corp"})

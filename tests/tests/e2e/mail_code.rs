@@ -43,11 +43,11 @@ async fn configure(world: &World, server: &SmtpServer) {
         .await;
 }
 
-/// Waits for the email after the first `before` emails, and returns its code.
-async fn code(server: &SmtpServer, before: usize) -> String {
-    let came = || async { server.emails().unwrap().into_iter().nth(before) };
+/// Waits for the email to Alice, and returns its code.
+async fn code(server: &SmtpServer) -> String {
+    let is_for_alice = |email: &String| header(email, "X-Rig-To").unwrap().starts_with("alice");
+    let came = || async { server.emails().unwrap().into_iter().find(is_for_alice) };
     let mail = wait::until("the mail came", SOON, came).await.unwrap();
-    assert!(header(&mail, "X-Rig-To").unwrap().starts_with("alice"), "{mail}");
     let after = mail.split_once("our code is ").unwrap().1;
     after.split('.').next().unwrap().to_owned()
 }
@@ -90,7 +90,7 @@ async fn reset_by_email_code_survives_a_node_failure() {
     browser.wait_for_text("Enter the code from your email").await.unwrap();
     assert!(browser.text().await.unwrap().contains("a***@c***.test"));
     look(&browser, "33-code").await;
-    let code = code(&server, 0).await;
+    let code = code(&server).await;
     next_death(&mut world, &mut dead).await;
     let wrong = if code == "00000000" { "11111111" } else { "00000000" };
     browser.fill("Code", wrong).await.unwrap();

@@ -14,13 +14,13 @@ const AT_THE_PROVIDER: &str = "Authentication required";
 async fn configure(world: &World, site: &str, provider: &IdentityProvider) {
     let issuer = json!({
         "name": "outside", "label": "Outside ID", "url": provider.url(), "client": CLIENT, "scopes": ["profile"],
-        "claim": "preferred_username", "attribute": "sAMAccountName",
+        "claim": "preferred_username", "attribute": "sAMAccountName", "assurance_values": [],
         "authorities": std::fs::read_to_string(provider.ca_file()).unwrap(),
     });
     world
         .reconfigure(1, |config| {
             config["general"]["factors"] =
-                json!({ "sites": [site], "issuers": [issuer], "staff": { "issuers": ["outside"] } });
+                json!({ "sites": [site], "issuers": [issuer], "staff": { "issuers": ["outside"], "second_factor_roles": [] } });
             let workflows = config["policies"][0]["workflows"].as_array_mut().unwrap();
             let forgot = workflows.iter_mut().find(|workflow| workflow["kind"] == "forgot-password").unwrap();
             forgot["activities"] = json!([

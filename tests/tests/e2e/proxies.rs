@@ -19,7 +19,7 @@ const STAFF: [(&str, &str, &str); 2] = [("admin", "ada", "Ada Field"), ("helpdes
 
 async fn use_passkeys(cluster: &Cluster, site: &str) {
     put(cluster, "config", |config| {
-        config["general"]["factors"] = json!({ "sites": [site] });
+        config["general"]["factors"]["sites"] = json!([site]);
         for workflow in config["policies"][0]["workflows"].as_array_mut().unwrap() {
             let (index, activity) = match workflow["kind"].as_str().unwrap() {
                 "register" => (1, json!({ "RegisterMethods": { "offered": ["passkey"], "least": 1 } })),

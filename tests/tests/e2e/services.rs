@@ -95,10 +95,11 @@ async fn put_factors(world: &World, servers: &[(&str, &str)], gateway: &Gateway)
             "label": "Token", "user_attribute": "sAMAccountName", "nas_identifier": "passquorum",
             "servers": servers.iter().map(server).collect::<Vec<_>>(),
         },
+        "staff": { "second_factor_roles": [] },
         "providers": [{
             "name": "sms", "label": "Text message", "channel": "sms", "timeout": 3000, "digits": 6, "life": 600_000,
             "user": "account", "password": "gateway-key", "basic_authentication": true,
-            "user_attribute": "sAMAccountName", "phone_attributes": ["mobile"], "country_code": 49,
+            "user_attribute": "sAMAccountName", "phone_attributes": ["mobile", "employeeID"], "country_code": 49,
             "start": {
                 "url": format!("{}/send?to=%TO%", gateway.url), "encoding": "json",
                 "body": r#"{"text":"%MESSAGE%"}"#, "accepted": r#""status":"queued""#,
@@ -116,8 +117,10 @@ async fn put_factors(world: &World, servers: &[(&str, &str)], gateway: &Gateway)
 
 async fn configure(world: &World) {
     for (user, number, _) in FAULTS.into_iter().chain([("bob", "0171 3920000", "")]) {
+        // Users can write their `mobile`, so it must be passed over.
         let change = format!(
-            "dn: CN={user},OU=People,{BASE}\nchangetype: modify\nreplace: mobile\nmobile: {number}\n"
+            "dn: CN={user},OU=People,{BASE}\nchangetype: modify\nreplace: employeeID\nemployeeID: {number}\n-\n\
+             replace: mobile\nmobile: +49 171 3920011\n"
         );
         world.domain.modify(&change).await.unwrap();
     }

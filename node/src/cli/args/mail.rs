@@ -59,7 +59,7 @@ pub struct SetMailArgs {
     /// The sender's name.
     #[arg(long, default_value = "passquorum")]
     pub sender_name: String,
-    /// An administrator's address, for the notifications that policies send to administrators; can be repeated.
+    /// An administrator's address, for alerts and notifications; can be repeated. Without any, alerts go to the full administrators.
     #[arg(long = "administrator", value_name = "ADDRESS")]
     pub administrators: Vec<EmailAddress>,
     /// The fallback language, for users whose own language is not available.

@@ -19,6 +19,8 @@ use passquorum_domain::types::utc;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
+const ALWAYS_NOTE: &str = "Without a list of company networks, only private addresses are inside. A replaced password is refused, and a new phone number that its user can write in the directory is no proof.";
+
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct FinaliseRequest {
@@ -120,10 +122,14 @@ pub async fn finalise(
 fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<Item = String> {
     let gained =
         Safeguard::ALL.into_iter().filter(|safeguard| !safeguard.is_on(before) && safeguard.is_on(after));
+    // The allowance says how staff get their second factor.
+    let gained = gained.filter(|safeguard| safeguard.name != "staff-second-factor");
     let protections = protections::list(before).into_iter().filter(|status| !status.on);
-    let titles =
-        gained.map(|safeguard| safeguard.title.to_owned()).chain(protections.map(|status| status.title));
-    titles.map(|title| format!("Turned on: {title}."))
+    gained
+        .map(|safeguard| (safeguard.title.to_owned(), safeguard.effect.to_owned()))
+        .chain(protections.map(|status| (status.title, status.effect)))
+        .map(|(title, effect)| format!("Turned on: {title}. {effect}"))
+        .chain([ALWAYS_NOTE.to_owned()])
 }
 
 fn describe_choices(config: &RealmConfig) -> Option<String> {
@@ -143,7 +149,7 @@ fn describe_allowance(allowance: &RealmAllowance, config: &RealmConfig, users: &
     let mut notes = Vec::new();
     if !allowance.roles.is_disjoint(&config.general.factors.staff.second_factor_roles) {
         notes.push(format!(
-            "Administrators and operators need a second factor. Until {until}, those who never had a strong method register one at their sign-in, with their password, on the company network. Others need passquorum user passcode USER."
+            "Administrators and operators need a second factor, and their sessions without one end. Until {until}, those who never had a strong method register one at their sign-in, with their password, on the company network. Others need passquorum user passcode USER."
         ));
     }
     let counts = [

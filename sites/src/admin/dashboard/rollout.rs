@@ -8,6 +8,7 @@ use passquorum_domain::projections::factors::passkey_url_finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::ids::Revision;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::App;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -58,7 +59,7 @@ impl RolloutChecklist {
             steps.push(step.with_link("Send a test email", "/admin/mail"));
         }
         steps.extend([
-            operators_step(state, config),
+            operators_step(state, config, app.ports.now()),
             RolloutStep::new(
                 "Helpdesk phone number",
                 !config.general.branding.phone.is_empty(),
@@ -103,7 +104,7 @@ fn has_sent_email(state: &RealmState) -> bool {
         || state.audit().any(|record| matches!(record.event, AuditEvent::MailClosed(_, EmailResult::Sent)))
 }
 
-fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
+fn operators_step(state: &RealmState, config: &RealmConfig, now: Timestamp) -> RolloutStep {
     let has_signed_in = state.audit().any(|record| record.event == AuditEvent::SignedIn(Site::Helpdesk));
     let has_group =
         config.policies.iter().flat_map(|policy| &policy.helpdesk.groups).chain(&config.helpdesk).any(
@@ -122,7 +123,10 @@ fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
         step = step.with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
     }
     let staff = &config.general.factors.staff;
-    if !staff.guards_first_factor() || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
+    let is_excused =
+        state.staff_allowance(now).is_some_and(|allowance| allowance.roles.contains(&StaffRole::Helpdesk));
+    if is_excused || !staff.guards_first_factor() || !staff.second_factor_roles.contains(&StaffRole::Helpdesk)
+    {
         return step;
     }
     step.text.push_str(" Each of them needs a temporary access code from you for the first sign-in.");

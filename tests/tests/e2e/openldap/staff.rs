@@ -41,8 +41,7 @@ pub(super) async fn configure(realm: &Realm, dir: &Path) -> SmtpServer {
         json!({ "servers": [server], "sender": "realm@corp.example", "sender_name": "Realm" });
     let group = format!("cn=SSPR-Helpdesk,ou=Groups,{}", ldap::BASE);
     config["helpdesk"] = json!([{ "connection": config["connections"][0]["id"], "group": group }]);
-    config["policies"][0]["helpdesk"] =
-        json!({ "tasks": ["reset-password", "unlock-account"], "must_change": "always" });
+    config["policies"][0]["helpdesk"] = json!({ "tasks": ["reset-password", "unlock-account"], "must_change": "always", "verification": null });
     config["policies"][0]["enforcement"] = json!({ "password_expiry": { "days": [90] } });
     std::fs::write(&file, config.to_string()).unwrap();
     realm.passquorum(1, &["config", "import", &file]).await.unwrap();

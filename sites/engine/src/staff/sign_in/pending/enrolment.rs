@@ -29,7 +29,6 @@ use serde::{Deserialize, Serialize};
 
 /// Long enough to install an app.
 const SETUP_ENROLMENT_TTL: Span = Span::hours(1);
-const ALLOWANCE_ALERT: &str = "An administrator or operator has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.";
 const REGISTRABLE_FACTORS: [Factor; 2] = [Factor::App, Factor::Passkey];
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -266,8 +265,11 @@ impl SignInContext<'_> {
             MethodOutcome::Done(credential) if pending.is_registering() => {
                 if uses_allowance {
                     let note = AuditNote::sign_in(&pending.name, self.visitor.origin());
-                    alerts::report(&self.app.ports, &Actor::User(pending.subject), ALLOWANCE_ALERT, &note)
-                        .await;
+                    let text = format!(
+                        "{} has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.",
+                        pending.name
+                    );
+                    alerts::report(&self.app.ports, &Actor::User(pending.subject), &text, &note).await;
                 }
                 let has_codes = Box::pin(self.add_recovery_codes(config, &pending)).await?;
                 let session = self.finish(&pending, &claim, factor, credential).await?;
