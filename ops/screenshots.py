@@ -146,10 +146,17 @@ class Browser:
         self.click('//main//button[@type = "submit" or not(@type)]')
         self.wait_for(then)
 
+    def app_code(self) -> str:
+        self.open("/")
+        return str(self.script('return document.querySelector(".app-code").textContent'))
+
     def sign_in(self, path: str, user: str, password: str, then: str) -> None:
+        code = self.app_code()
         self.open(path)
         self.fill("User name", user)
         self.fill("Password", password)
+        self.submit("Enter the code from your app")
+        self.fill("Code from the app", code)
         self.submit(then)
 
     def save(self, name: str, width: int = 1280, height: int | None = None) -> None:
@@ -175,8 +182,7 @@ def capture_tour(browser: Browser, tour: dict[str, Any]) -> None:
     browser.open("/self-service/")
     browser.save("self-service", width=960)
 
-    browser.open("/")
-    code = browser.script('return document.querySelector(".app-code").textContent')
+    code = browser.app_code()
     browser.open("/self-service/start/forgot-password")
     browser.fill("Your user name", "alice")
     browser.submit("Confirm that it is you")

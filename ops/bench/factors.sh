@@ -38,7 +38,8 @@ offer_factors() {
           start: { url: "\($at)/push", body: "user=%ACCOUNT%&id=%REQUESTID%&number=%NUMBER%" },
           poll: { url: "\($at)/poll", body: "id=%REQUESTID%", accepted: "approved" } }
       ],
-      issuers: [{ name: "eid", label: "eID", url: $at, client: "bench", claim: "sub", attribute: "employeeID" }]
+      issuers: [{ name: "eid", label: "eID", url: $at, client: "bench", claim: "sub", attribute: "employeeID", assurance_values: [] }],
+      staff: { second_factor_roles: [] }
     }' | "${call[@]}" --request PUT --json @- --header "If-Match: $revision" --output /dev/stderr
   edit_config '(.policies[0].workflows[] | select(.kind == "register") | .activities) +=
     [{ RegisterMethods: { offered: ["app", "passkey", "recovery-codes"] } }]'

@@ -15,13 +15,13 @@ pub const LINEARIZABLE: &str = "linearizable";
 /// How long the checker may take. It may never finish a history with many writes of unknown outcome.
 const LIMIT: Duration = Duration::from_secs(120);
 
-/// Finds the checker in the folder of the running program, or one level above.
+/// Finds the checker in the nearest folder above the running program that has one.
 ///
 /// # Errors
 /// [`RigError::Missing`] when it has not been built.
 pub fn checker() -> Result<PathBuf, RigError> {
     let own = std::env::current_exe().map_err(RigError::io("the path of this program"))?;
-    let built = own.ancestors().skip(1).take(2).map(|dir| dir.join("simulate")).find(|path| path.is_file());
+    let built = own.ancestors().map(|dir| dir.join("simulate")).find(|path| path.is_file());
     built.ok_or_else(|| RigError::Missing {
         program: "simulate".to_owned(),
         remedy: "build it first: cargo build --package passquorum-simulation (with --release for release tests)",

@@ -2,6 +2,8 @@
 
 use super::*;
 use crate::guards::ways_in::scenario::VictimStanding;
+use crate::sign_in::enrolment::enrol_app;
+use crate::sign_in::second_factor::FACTOR;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Actor;
 use passquorum_sites_engine::profiles::user_methods::assign_passcode;
@@ -40,23 +42,42 @@ async fn recover(testbed: &Testbed, scenario: &Scenario) -> bool {
     owner.stolen_methods.clear();
     owner.assets = [AttackAsset::SecondPerson].into();
     for _ in 0..MAX_CALLS {
-        if scenario.standing == VictimStanding::Ordinary {
-            // The operator and the approver are past their second factors.
-            configure(world, |config| config.general.factors.staff.second_factor_roles.clear());
-            let mut helpdesk = hilda(world).await;
-            owner.seek_approval(&mut helpdesk, "task-AssignPasscode").await;
-            owner.passcode = owner.obtain_passcode(&mut helpdesk, None).await;
-        } else {
-            // With this safeguard, only the directory can replace their password.
-            configure(world, |config| config.general.factors.staff.passcode_needs_password = false);
-            let name = LoginName::parse(&testbed.login_name(Person::Victim)).unwrap();
-            let assigned = assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1), None).await;
-            owner.passcode = Some(assigned.unwrap().passcode);
+        if scenario.standing != VictimStanding::Ordinary {
+            if Box::pin(register_at_sign_in(testbed, &owner)).await {
+                return true;
+            }
+            continue;
         }
+        // The operator and the approver are past their second factors.
+        configure(world, |config| config.general.factors.staff.second_factor_roles.clear());
+        let mut helpdesk = hilda(world).await;
+        owner.seek_approval(&mut helpdesk, "task-AssignPasscode").await;
+        owner.passcode = owner.obtain_passcode(&mut helpdesk, None).await;
         owner.run("use-passcode").await;
         if testbed.user(Person::Victim).password != original {
             return true;
         }
     }
     false
+}
+
+/// Only the directory can replace an administrator's password. Their passcode then registers an app.
+async fn register_at_sign_in(testbed: &Testbed, owner: &Attacker<'_>) -> bool {
+    const NEW: &str = "Set in the directory 23";
+    let (world, name) = (&testbed.world, testbed.login_name(Person::Victim));
+    world.directory.edit(VICTIM, |user| user.password = NEW.into());
+    let login = LoginName::parse(&name).unwrap();
+    let assigned =
+        assign_passcode(&world.ports(), &Actor::Realm, &login, Span::hours(1), None).await.unwrap();
+    if owner.is_mailbox_watched {
+        owner.object_to_notices().await;
+    }
+    let mut browser = Browser::new(world.node("n1"));
+    crate::staff::sign_in(&mut browser, "admin", &name, NEW).await;
+    if !browser.get(FACTOR).await.html.contains("name=\"passcode\"") {
+        browser.post(FACTOR, &[("enrol", "on")]).await;
+    }
+    let page = browser.post(FACTOR, &[("passcode", &assigned.passcode)]).await;
+    page.html.contains("class=\"shown\"")
+        && enrol_app(world, &mut browser, FACTOR).await.status.is_redirection()
 }
