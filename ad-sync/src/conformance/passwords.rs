@@ -8,8 +8,7 @@ use super::{
     expect_eq, expect_error, expect_ok, passed,
 };
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::directory::DomainPasswordRules;
-use passquorum_domain::directory::{DomainPasswordAges, UserRecord};
+use passquorum_domain::directory::{DomainPasswordAges, DomainPasswordRules, UserRecord};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, PasswordCheck, ResetOptions};
 
 const SKIPPED_FOR_MIN_AGE: ConformanceOutcome =
@@ -58,12 +57,7 @@ impl ConformanceSuite<'_> {
         let rule = "the service account reads the user's password rules";
         let user = self.find_user(&self.fixture.ordinary).await?;
         let rules = expect_ok(rule, self.directory.password_rules(&user.user).await)?;
-        // That is a property of the server, and no rule of the domain.
-        let expected = DomainPasswordRules {
-            resets_skip_history: rules.resets_skip_history,
-            ..self.fixture.rules.clone()
-        };
-        expect_eq(rule, &rules, &expected)?;
+        expect_rules(rule, &rules, &self.fixture.rules)?;
         expect_eq(rule, &expect_ok(rule, self.directory.password_owner(&user.user).await)?.rules, &rules)?;
         let complexity = if rules.complexity { "on" } else { "off" };
         passed(format!("length {}, history {}, complexity {complexity}", rules.min_length, rules.history))
@@ -75,8 +69,8 @@ impl ConformanceSuite<'_> {
         };
         let rule = "the rules of the user's PSO can be read";
         let user = self.find_user(&self.fixture.strict).await?;
-        expect_eq(rule, &expect_ok(rule, self.directory.password_rules(&user.user).await)?, rules)?;
-        expect_eq(rule, &expect_ok(rule, self.directory.password_owner(&user.user).await)?.rules, rules)?;
+        expect_rules(rule, &expect_ok(rule, self.directory.password_rules(&user.user).await)?, rules)?;
+        expect_rules(rule, &expect_ok(rule, self.directory.password_owner(&user.user).await)?.rules, rules)?;
         let rule = "a reset obeys the user's PSO";
         let short = self.passwords.generate_with_length(rules.min_length.saturating_sub(1))?;
         expect_policy_rejection(rule, self.directory.reset_password(&user.user, &short, PLAIN_RESET).await)?;
@@ -237,4 +231,17 @@ impl ConformanceSuite<'_> {
         self.expect_password(rule, &user, &new, PasswordCheck::Right).await?;
         passed("refused; a reset works")
     }
+}
+
+/// Whether resets skip the history is a property of the server, and no rule of the domain.
+fn expect_rules(
+    rule: &'static str,
+    found: &DomainPasswordRules,
+    expected: &DomainPasswordRules,
+) -> Result<(), ConformanceError> {
+    expect_eq(
+        rule,
+        found,
+        &DomainPasswordRules { resets_skip_history: found.resets_skip_history, ..expected.clone() },
+    )
 }

@@ -102,18 +102,17 @@ pub async fn finalise(
         response.revision = next.revision;
     }
     response.differences = diff_configs(config, &next);
-    response.notes = describe_gains(config, &next)
-        .chain(describe_choices(&next))
+    let kept: Vec<_> = describe_choices(&next)
+        .into_iter()
         .chain(allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users)))
         .collect();
+    response.notes = describe_gains(config, &next).chain(kept.clone()).collect();
     response.protected_accounts = users.protected_names;
     if request.dry_run {
         response.notes.extend(blockers);
     } else {
-        let text = format!(
-            "The upgrade is finalised, and has turned safeguards on.\n\n{}",
-            response.notes.join("\n\n")
-        );
+        let text =
+            format!("The upgrade is finalised, and has turned safeguards on.\n\n{}", kept.join("\n\n"));
         alerts::report(ports, actor, &text, &format!("revision {}", response.revision)).await;
     }
     Ok(response)
