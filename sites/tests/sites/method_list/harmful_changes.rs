@@ -11,6 +11,9 @@ use super::*;
 use crate::daily_tasks::send_all;
 use crate::fakes::SECOND;
 use crate::size::{is_full_size, sample};
+use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::config::factors::StaffSignIn;
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditSource, PasswordOrigin};
 use passquorum_sites_engine::configuration::tracking;
@@ -21,13 +24,12 @@ const HARMFUL: &str = include_str!("harmful_changes/harmful.txt");
 /// The harmless changes that have a warning, but no alert.
 const LIKELY_MISTAKES: &str = include_str!("harmful_changes/likely_mistakes.txt");
 /// The fields for which real attempts decide.
-const ATTEMPTED: [&str; 6] = [
+const ATTEMPTED: [&str; 5] = [
     "policies.scope",
     "policies.methods.offered",
     "policies.methods.needs",
     "policies.methods.privileged",
     "policies.safeguards.outside_methods",
-    "policies.safeguards.exclude_protected",
 ];
 
 fn is_attempted(path: &str) -> bool {
@@ -116,6 +118,12 @@ fn full_realm() -> (World, RealmConfig) {
     (world, config)
 }
 
+fn is_always_on(path: &str) -> bool {
+    let keys = [Safeguards::PROTECTIONS.as_slice(), &AttemptSettings::PROTECTIONS, &StaffSignIn::PROTECTIONS]
+        .concat();
+    path.rsplit('.').next().is_some_and(|key| keys.contains(&key))
+}
+
 /// Approvals and rules by location make the search for attack paths eight times as long.
 fn simplify(config: &RealmConfig, change: &str) -> RealmConfig {
     let mut config = config.clone();
@@ -149,7 +157,7 @@ async fn each_harmful_change_of_a_setting_warns_and_alerts_and_no_harmless_one_d
     assert_eq!(untried, [""; 0], "described, but never changed");
 
     let (mut wrong, mut seen, mut has_harmful) = (Vec::new(), BTreeSet::new(), false);
-    for edit in edits.iter().filter(|edit| !is_attempted(&edit.path)) {
+    for edit in edits.iter().filter(|edit| !is_attempted(&edit.path) && !is_always_on(&edit.path)) {
         for (change, [from, to]) in edit.directions.iter().zip([[&base, &edit.edited], [&edit.edited, &base]])
         {
             if !seen.insert(change) {

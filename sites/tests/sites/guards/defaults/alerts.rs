@@ -31,4 +31,10 @@ async fn the_first_mail_server_and_passkeys_warn_of_nothing_and_alerts_reach_the
     assert_eq!(config(&world).general.factors.staff.max_token_days, None);
     let recipients: Vec<_> = letters(&world).iter().map(|email| email.to.to_string()).collect();
     assert_eq!(recipients, ["root@corp.example"]);
+
+    let accept =
+        |factors: &[&str]| json!({ "general": { "factors": { "staff": { "second_factors": factors } } } });
+    patch(&world, accept(&["passkey"])).await;
+    let warnings = patch(&world, accept(&["passkey", "app"])).await;
+    assert!(warnings.to_string().contains("can sign in with less"), "{warnings}");
 }
