@@ -7,6 +7,7 @@ use crate::realm::until;
 use http::Method;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::sealed::Sealed;
 use passquorum_node::cli::client::LocalClient;
 use passquorum_node::host::data_dir::DataDir;
 use passquorum_tests::rig::process::{Group, Output};
@@ -181,6 +182,8 @@ impl Node {
         if self.get_json("status").await["level"] == json!(FeatureLevel::CURRENT) {
             expected = RealmConfig { revision: shown.revision, ..expected.with_safe_defaults() };
         }
+        let [shown, mut expected] = [json!(shown), json!(expected)];
+        take_resealed(&mut expected, &shown);
         assert_eq!(shown, expected);
         let audit = self.audit().await;
         let hashes = |records: &Value| -> Vec<Value> {
@@ -296,6 +299,23 @@ fn is_found_in(part: &Value, whole: &Value) -> bool {
             part.iter().all(|item| whole.iter().any(|other| is_found_in(item, other)))
         }
         _ => part == whole,
+    }
+}
+
+/// A restore or a recovery replaces the data key, and the node seals each secret anew when it gets to it.
+fn take_resealed(expected: &mut Value, shown: &Value) {
+    let generation = |value: &Value| serde_json::from_value::<Sealed>(value.clone()).ok()?.generation();
+    match expected {
+        Value::Object(fields) => {
+            fields.iter_mut().for_each(|(name, field)| take_resealed(field, &shown[name]));
+        }
+        Value::Array(list) => {
+            list.iter_mut().enumerate().for_each(|(at, item)| take_resealed(item, &shown[at]));
+        }
+        _ if generation(expected).is_some() && generation(expected) < generation(shown) => {
+            expected.clone_from(shown);
+        }
+        _ => {}
     }
 }
 
