@@ -127,7 +127,7 @@ fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<It
     gained
         .map(|safeguard| (safeguard.title.to_owned(), safeguard.effect.to_owned()))
         .chain(protections.map(|status| (status.title, status.effect)))
-        .map(|(title, effect)| format!("Turned on: {title}. {effect}"))
+        .map(|(title, effect)| format!("Turns on: {title}. {effect}"))
         .chain([ALWAYS_NOTE.to_owned()])
 }
 

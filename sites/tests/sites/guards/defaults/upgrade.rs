@@ -88,6 +88,7 @@ async fn it_makes_one_revision_as_the_dry_run_shows_and_names_what_stays_off() {
     let before = config(&world);
     let review = json_of(&finalise(&world, json!({ "dry_run": true })).await);
     assert_eq!((config(&world), world.consensus.state().level()), (before.clone(), FeatureLevel::FLOOR));
+    assert!(review["notes"].to_string().contains("Turns on: "), "{review}");
     let done = json_of(&finalise(&world, json!({})).await);
     assert_eq!((&done["differences"], &done["notes"]), (&review["differences"], &review["notes"]));
     assert!(done["differences"].to_string().contains("second_factor_roles"), "{done}");
