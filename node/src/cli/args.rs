@@ -28,6 +28,7 @@ mod realm;
 mod rejoin;
 mod remote;
 mod reports;
+mod restore;
 mod restore_ca;
 mod safeguards;
 mod spe;
@@ -40,8 +41,7 @@ mod workflows;
 
 pub use access::{AccessArgs, AccessCommand, AdminRoleName, SiteRole};
 pub use backup::{
-    BackupArgs, BackupCommand, BackupScheduleCommand, ImportArgs, KeygenArgs, OpenArgs, RecoverArgs,
-    RestoreArgs, SealArgs, VerifyArgs,
+    BackupArgs, BackupCommand, BackupScheduleCommand, ImportArgs, KeygenArgs, OpenArgs, SealArgs, VerifyArgs,
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
@@ -74,6 +74,7 @@ pub use realm::{AcceptRollbackArgs, RealmCommand};
 pub use rejoin::RejoinArgs;
 pub use remote::RemoteArgs;
 pub use reports::{ReportArgs, ReportsCommand};
+pub use restore::{RecoverArgs, RestoreArgs};
 pub use restore_ca::RestoreCaArgs;
 pub use safeguards::SafeguardsArgs;
 pub use spe::DiagnoseArgs;
