@@ -116,6 +116,7 @@ mod tests {
                 unknown: Vec::new(),
                 unknown_settings: Vec::new(),
                 location_advice: None,
+                password_changes_outside: false,
             };
             let failure = check_audits(&[audit]).unwrap_err();
             assert_eq!(failure.exit, CliExitCode::Warning);
@@ -152,6 +153,7 @@ mod tests {
             unknown,
             unknown_settings: vec!["who is staff".into()],
             location_advice: None,
+            password_changes_outside: false,
         };
         assert!(check_audits(&[audit(Vec::new())]).is_ok());
         assert_eq!(check_audits(&[audit(vec!["Register".into()])]).unwrap_err().exit, CliExitCode::Unknown);

@@ -26,6 +26,9 @@ use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
+const CLOSED_OUTSIDE_NOTE: &str =
+    "Outside the company network, the password alone opens no way into an account.";
+const CHANGE_OUTSIDE_NOTE: &str = "Outside the company network, the password alone changes the password. The safeguard change-needs-method stops that.";
 const APPROVER_NOTE: &str = "An approver's stolen password is enough to approve. Require a second factor from administrators and operators, and a temporary access code to register it. If a manager can register with the password alone, so can an attacker, who can approve seven days later.";
 
 /// Something of the user's, or of the organisation's, that an attacker may get hold of.
@@ -190,6 +193,9 @@ pub struct PolicyAudit {
     pub unknown_settings: Vec<String>,
     #[serde(skip)]
     pub location_advice: Option<String>,
+    /// Whether the password alone changes itself from outside. That is no reset, but it locks the user out.
+    #[serde(skip)]
+    pub password_changes_outside: bool,
 }
 
 impl PolicyAudit {
@@ -241,7 +247,8 @@ impl PolicyAudit {
             && paths().all(|path| path.needs.iter().ne([&AttackAsset::Password]))
         {
             sentences.push(
-                "Outside the company network, the password alone opens no way into an account.".to_owned(),
+                if self.password_changes_outside { CHANGE_OUTSIDE_NOTE } else { CLOSED_OUTSIDE_NOTE }
+                    .to_owned(),
             );
         }
         sentences.extend(self.location_advice.clone().filter(|_| matters(AttackAsset::InsideAccess)));
@@ -286,7 +293,19 @@ impl<'c> AttackPathAnalysis<'c> {
             unknown: unknown::scripted_workflows(policy),
             unknown_settings: unknown::describe_settings(self.config, policy),
             location_advice: super::safeguards::location_advice(self.config),
+            password_changes_outside: self.password_changes_outside(policy),
         }
+    }
+
+    fn password_changes_outside(&self, policy: &ManagementPolicy) -> bool {
+        let mut analysis =
+            Self { assets: Some(vec![AttackAsset::Password]), ..Self::new(self.config, self.now) };
+        let (traits, goal) = (ClassTraits::default(), AttackGoal::Deliver);
+        [false, true].into_iter().any(|has_factor| {
+            !analysis
+                .direct_paths(policy, AttackPathQuery { policy: policy.id, traits, has_factor, goal })
+                .is_empty()
+        })
     }
 
     /// The ways into a user of this kind whom this policy serves, the weakest first. Each works for some such user.

@@ -354,6 +354,13 @@ async fn the_audit_says_what_the_recommended_safeguards_achieve() {
     without_address.policies[0].safeguards.outside_private_address = false;
     assert_eq!([&recommended, &without_address].map(opens_by_device), [true, false]);
 
+    edit_policy(&world, |policy| policy.safeguards.outside_change_needs_method = false);
+    let text = audit(&world).notes().join("\n");
+    assert!(
+        !text.contains(NOT_OUTSIDE) && text.contains("the password alone changes the password"),
+        "{text}"
+    );
+
     edit_policy(&world, |policy| {
         policy.safeguards.approvers.clear();
         policy.safeguards.registration_inside_only = false;
