@@ -15,7 +15,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::{Action, AdmitNode, Command, NewNode};
+use passquorum_domain::state::command::{Action, AdmitNode, Command, NewNode, PromisedEmails};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::state::placement::PlacementChange;
@@ -277,6 +277,7 @@ impl NodeAdmission for RealmAdmission {
         name: &str,
         scopes: BTreeSet<ApiScope>,
         lifetime: Option<Span>,
+        alerts: PromisedEmails,
     ) -> Result<String, AdmissionError> {
         let id = ApiTokenId(random_uuid(self.entropy.as_ref()));
         let secret = TokenSecret::generate(self.entropy.as_ref());
@@ -288,7 +289,8 @@ impl NodeAdmission for RealmAdmission {
             expires_at: lifetime.map(|lifetime| self.clock.now().plus(lifetime)),
         };
         let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], token.audit_description().as_bytes())?;
-        map_rejection(self.propose_with_detail(actor, Action::CreateApiToken(token), Some(detail)).await?)?;
+        let action = alerts.attach_to(Action::CreateApiToken(token));
+        map_rejection(self.propose_with_detail(actor, action, Some(detail)).await?)?;
         Ok(reveal_api_token(id, &secret))
     }
 }

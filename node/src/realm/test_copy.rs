@@ -13,6 +13,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::PromisedEmails;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::address::HostPort;
@@ -105,7 +106,8 @@ impl NodeAdmission for ClosedAdmission {
         name: &str,
         scopes: BTreeSet<ApiScope>,
         lifetime: Option<Span>,
+        alerts: PromisedEmails,
     ) -> Result<String, AdmissionError> {
-        self.0.create_api_token(actor, name, scopes, lifetime).await
+        self.0.create_api_token(actor, name, scopes, lifetime, alerts).await
     }
 }

@@ -65,7 +65,7 @@ enum CommandMetric {
 
 impl CommandMetric {
     fn for_action(action: &Action) -> Self {
-        match action {
+        match action.bare() {
             Action::CountAttempt { .. } | Action::CountMethodAttempt(_) | Action::CountNamedAttempt(_) => {
                 Self::Attempt
             }

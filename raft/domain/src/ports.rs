@@ -63,7 +63,7 @@ pub use vault::{Vault, VaultError};
 
 use crate::state::RealmState;
 use crate::state::audit::Actor;
-use crate::state::command::Command;
+use crate::state::command::{Command, PromisedEmails};
 use crate::state::instance::NodeRole;
 use crate::state::outcome::CommandOutcome;
 use crate::state::placement::{Placement, Zone};
@@ -424,5 +424,6 @@ pub trait NodeAdmission: Send + Sync {
         name: &str,
         scopes: std::collections::BTreeSet<crate::state::token::ApiScope>,
         lifetime: Option<crate::types::time::Span>,
+        alerts: PromisedEmails,
     ) -> Result<String, AdmissionError>;
 }

@@ -33,6 +33,7 @@ pub mod personal_data;
 pub mod placement;
 mod queries;
 pub mod realm_keys;
+pub mod recent_events;
 mod table;
 pub mod ticket;
 pub mod token;
@@ -247,6 +248,8 @@ tables! {
             cell!(KnownObject), [], Keep;
         typed_names: TypedNames(user: KeyedHash) => TypedNames,
             cell!(TypedNames), [When(|typed, at| at >= typed.until)], Keep;
+        recent_events: RecentEvents(user: Option<KeyedHash>, kind: recent_events::EventKind) => recent_events::RecentEvents,
+            cell!(RecentEvents), [When(|events, at| at >= events.until)], Keep;
     }
 
     // In a large realm these are nearly all of the state, so work on the whole state neither sorts nor copies them. Their encoded keys

@@ -26,7 +26,7 @@ const MAX_SKEW: Span = Span::seconds(60);
 
 /// A node could otherwise stop another node's backups, by reporting them as done.
 fn reports_for_another(sender: NodeId, action: &Action) -> bool {
-    matches!(action, Action::Backup(change) if change.reporter().is_some_and(|node| node != sender))
+    matches!(action.bare(), Action::Backup(change) if change.reporter().is_some_and(|node| node != sender))
 }
 
 fn abs_diff(a: Timestamp, b: Timestamp) -> Span {

@@ -22,7 +22,7 @@ const MAX_TOTAL_LABEL_BYTES: usize = 512 * 1024 * 1024;
 
 /// Whether the state may grow by what this action adds.
 pub(crate) fn has_room(state: &RealmState, action: &Action) -> bool {
-    match action {
+    match action.bare() {
         Action::ChangeConfig { change, .. } | Action::EditConfig { change: JsonDocument(change), .. } => {
             config_has_room(state, change)
         }

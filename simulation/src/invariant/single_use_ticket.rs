@@ -14,7 +14,7 @@ pub struct SingleUseChecker {
 impl SingleUseChecker {
     /// Checks one command that is not a repetition, and its outcome.
     pub fn observe(&mut self, command: &Command, outcome: &CommandOutcome) -> Result<(), InvariantError> {
-        if let (Action::OpenTicket { ticket, .. }, Ok(_)) = (&command.action, outcome)
+        if let (Action::OpenTicket { ticket, .. }, Ok(_)) = (command.action.bare(), outcome)
             && !self.opened.insert(*ticket)
         {
             return Err(InvariantError::new("single-use-ticket", format!("{ticket} was opened twice")));

@@ -82,7 +82,7 @@ impl BuggyConsensus {
 #[async_methods]
 impl Consensus for BuggyConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
-        match command.action {
+        match *command.action.bare() {
             Action::CountAttempt { target: target @ AttemptTarget::User(_), .. }
                 if self.plant == SitesBug::CountAfterCheck =>
             {

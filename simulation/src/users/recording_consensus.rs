@@ -69,7 +69,13 @@ impl Consensus for RecordingConsensus {
             }
             Some(Fact::AttemptCounted(node, attempt.id, attempt.counter))
         };
-        match &command.action {
+        if let Action::WithEmails(_, promised) | Action::QueuePromisedEmails(promised) = &command.action {
+            for mail in &promised.emails {
+                self.unseal(mail.id, &mail.content);
+            }
+            when_done = promised.emails.first().map(|mail| Fact::EmailQueued(mail.id));
+        }
+        match command.action.bare() {
             Action::DecideAttempt { attempt, target: AttemptTarget::User(subject), right } => {
                 self.ledger.note(Fact::AttemptChecked(node, *attempt, *subject, *right));
             }

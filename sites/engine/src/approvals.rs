@@ -14,20 +14,20 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::approval::{Approval, ApprovalChange, ApprovalEvent};
-use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::approval::{Approval, ApprovalChange};
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, GrantStep};
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApprovalId, PolicyId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// Where a manager decides. The address holds no secret and names no request.
 pub const MANAGER_PATH: &str = "/self-service/start/approve";
 /// The name of that task in the API, and the field that starts its run.
 pub const MANAGER_TASK: &str = "approve";
-const DENIAL_WARNING_LIFETIME: Span = Span::days(7);
 
 /// The part of a request that nodes without keys cannot read.
 #[derive(Serialize, Deserialize)]
@@ -110,9 +110,6 @@ impl PendingApproval {
     ) -> Self {
         let subject = approval.request.subject;
         let objection = state.objection(subject, now);
-        let denial = state
-            .audit_of(subject)
-            .find(|record| record.event == AuditEvent::Approval(ApprovalEvent::Denied));
         Self {
             id: approval.request.id,
             display_name: details.display_name,
@@ -125,7 +122,10 @@ impl PendingApproval {
             can_clear_objection: approval.unused_tasks().any(|task| task == HelpdeskTask::UnlockProfile)
                 && state.has_open_objection(subject, now),
             call_declined_at: calls::find_recent_decline(state, subject, now),
-            denied_at: denial.map(|record| record.at).filter(|at| now.since(*at) < DENIAL_WARNING_LIFETIME),
+            denied_at: state
+                .live_events(Some(subject), EventKind::ApprovalDenied, now)
+                .next()
+                .map(|denial| denial.at),
             policy: approval.request.policy,
             user: details.user,
             contact: Vec::new(),

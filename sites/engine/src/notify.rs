@@ -7,14 +7,13 @@ pub mod alerts;
 mod language;
 pub mod objection_link;
 mod owner;
+pub mod promise;
 mod task;
 
 pub use language::preferred_language;
 pub(crate) use owner::{AccountOwner, has_suspended_address, notice_addresses};
-pub use task::{
-    NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable, report_helpdesk_task,
-};
-pub(crate) use task::{report_administrator_passcode, report_cleared_objection, report_connected_reset};
+pub(crate) use task::compose_helpdesk_emails;
+pub use task::{NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable};
 
 use crate::error::AppError;
 use crate::locale::email::{add_task_link, render_email};
@@ -22,13 +21,11 @@ use crate::ports::Ports;
 use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{
-    EmailAddress, EmailMessage, EmailParameter, EmailParameters, EmailSettings, EmailTemplate, QueuedEmail,
-    RenderedEmail,
+    EmailAddress, EmailMessage, EmailParameter, EmailParameters, EmailSettings, EmailTemplate, RenderedEmail,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::ports::random_uuid;
-use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::{EmailId, KeyedHash, PolicyId};
@@ -172,20 +169,11 @@ pub(crate) struct EmailDraft<'a> {
     pub(crate) values: &'a EmailParameters,
 }
 
-pub(crate) async fn queue_or_log(
-    ports: &Ports,
-    actor: Actor,
-    subject: Option<KeyedHash>,
-    template: &str,
-    seal: impl FnOnce(EmailId) -> Result<Sealed, AppError>,
-) {
+fn seal_or_log(ports: &Ports, seal: impl FnOnce(EmailId) -> Result<Sealed, AppError>) -> Option<SealedEmail> {
     let id = EmailId(random_uuid(&*ports.entropy));
-    let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
-    let queued =
-        async { ports.commit(actor, Action::QueueMail { id, subject, content: seal(id)?, not_after }).await };
-    if let Err(error) = queued.await {
-        tracing::warn!(failure = %error, mail = template, "a mail could not be queued");
-    }
+    let content =
+        seal(id).inspect_err(|error| tracing::warn!(failure = %error, "a mail could not be written"));
+    Some(SealedEmail { id, content: content.ok()? })
 }
 
 fn seal_email(

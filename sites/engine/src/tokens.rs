@@ -3,11 +3,12 @@
 pub mod list;
 pub mod revocation;
 
-use crate::notify::alerts;
+use crate::notify::{alerts, promise};
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::ports::AdmissionError;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::PromisedEmails;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::time::Span;
 use serde::Deserialize;
@@ -88,12 +89,14 @@ impl ValidatedToken {
         creator_name: &str,
     ) -> Result<String, AdmissionError> {
         let Self { name, scopes, lifetime } = self;
-        let token = ports.admission.create_api_token(actor.clone(), &name, scopes.clone(), lifetime).await?;
+        let mut emails = PromisedEmails::default();
         if !scopes.is_subset(&READING_SCOPES.into()) {
             let scopes: Vec<_> = scopes.iter().map(|scope| scope.name()).collect();
             let text = format!("There is a new API token {name}, with these scopes: {}.", scopes.join(", "));
-            alerts::report(ports, &actor, &text, creator_name).await;
+            emails = alerts::prepare(ports, &actor, &text, creator_name).await;
         }
-        Ok(token)
+        let create =
+            |emails| ports.admission.create_api_token(actor.clone(), &name, scopes, lifetime, emails);
+        promise::commit_with(ports, &actor, emails, create).await
     }
 }

@@ -24,8 +24,8 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::controllers::EnforcementStatus;
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::passwords::explanation::{RulesExplanation, explain};
 use passquorum_sites_engine::passwords::rule_texts::describe_policy;
@@ -56,8 +56,8 @@ struct PasswordPolicyRow {
     is_overridden: bool,
     scope: Vec<String>,
     rules: Vec<String>,
-    /// How many of the audit's records say that it would have refused a password.
-    would_refuse: usize,
+    /// How many passwords it would have refused.
+    would_refuse: u64,
 }
 
 /// The name whose rules were asked for, with the answer.
@@ -87,10 +87,7 @@ fn policy_rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRo
         is_overridden: config.is_overridden(policy),
         scope,
         rules: describe_policy(policy),
-        would_refuse: state
-            .audit()
-            .filter(|record| record.event == AuditEvent::PasswordWouldBeRefused(policy.id))
-            .count(),
+        would_refuse: state.recent_events(None, EventKind::WouldBeRefused(policy.id)).count,
     };
     let standalone = config.general.passwords.policies.iter().map(|policy| {
         let scope = policy.scope.iter().map(|scope| describe_scope(config, scope)).collect();

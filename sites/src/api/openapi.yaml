@@ -5337,7 +5337,7 @@ components:
       additionalProperties: false
       required: [requests]
       properties:
-        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, can_clear_objection: {type: boolean, description: 'Present if the operator may use unlock-profile to clear an objection, so that suspended methods work again.'}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, can_clear_objection: {type: boolean, description: 'Present if the operator may use unlock-profile to clear an objection, so that suspended methods work again.'}, objection: {type: object, description: 'Present while the user''s report "This was not me" is open, and for at least seven days after it.', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -5397,7 +5397,7 @@ components:
         passcode_from: {$ref: '#/components/schemas/Time', description: 'When the passcode begins to work, if the policy delays it.'}
         objection:
           type: object
-          description: Present for seven days after the user has reported "This was not me".
+          description: Present while the user's report "This was not me" is open, and for at least seven days after it.
           required: [at, notified_at, locked_until, credentials, has_spared_passcode, has_spared_approval]
           properties:
             at: {$ref: '#/components/schemas/Time'}

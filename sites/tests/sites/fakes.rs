@@ -61,7 +61,7 @@ use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use uuid::Uuid;
-use verbs::Verbs;
+use verbs::{Admission, Verbs};
 
 pub(crate) const CONNECTION: ConnectionId = ConnectionId(Uuid::from_u128(0xc0));
 /// Another connection to the same domain, which a configuration may name.
@@ -140,6 +140,7 @@ impl World {
             marked: Mutex::new(state.clone()),
             state: Mutex::new(Arc::new(state)),
             quorum: Mutex::new(Quorum::Whole),
+            commits_left: Mutex::default(),
             is_alone: Mutex::new(false),
             behind: Mutex::default(),
             term: Mutex::new(1),
@@ -170,6 +171,13 @@ impl World {
     /// Makes it a new realm at the current level whose first revision says "off" to each safeguard that the test has not chosen.
     pub(crate) fn keep_choices(&self) {
         let mut state = self.consensus.state();
+        self.raise_to(FeatureLevel::CURRENT);
+        let raised = self.consensus.state();
+        for key in
+            raised.cell_keys().filter(|key| matches!(key, CellKey::Objection(_) | CellKey::RecentEvents(..)))
+        {
+            state.restore_cell(key.clone(), raised.cell(&key).unwrap()).unwrap();
+        }
         let mut config = RealmConfig::clone(state.config().unwrap());
         config.turn_protections_on();
         if config.administrators.is_empty() {
@@ -223,7 +231,7 @@ impl World {
             clock: self.clock.clone(),
             entropy: Arc::new(RealEntropy),
             membership: Arc::new(Verbs),
-            admission: Arc::new(Verbs),
+            admission: Arc::new(Admission(self.consensus.clone())),
             backups: Arc::new(Verbs),
             key_admin: Arc::new(Verbs),
             upgrades: Arc::new(Verbs),

@@ -3,12 +3,14 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 pub(crate) mod approval;
+mod audit_window;
 pub(crate) mod by_method;
 pub(crate) mod by_number;
 mod card;
 mod kept;
 mod lost_method;
 mod objection;
+mod promised_emails;
 mod read_back;
 mod verification;
 mod weaker_proofs;

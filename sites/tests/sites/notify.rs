@@ -9,13 +9,10 @@ use passquorum_domain::email::{
     EmailMessage, EmailSettings, NoticeRecipients, QueuedEmail, SmtpSecurity, SmtpServer,
 };
 use passquorum_domain::policy::workflow::WorkflowKind;
-use passquorum_domain::ports::{Clock, Vault};
-use passquorum_domain::state::command::Action;
+use passquorum_domain::ports::Vault;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketState};
-use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::Span;
 
 pub(crate) fn enable_email(world: &World, notices: NoticeRecipients) {
     let server = SmtpServer {
@@ -152,21 +149,6 @@ async fn email_is_queued_before_the_ticket_closes() {
     }
     let emails = queued_emails(&world);
     assert!(emails.iter().any(|(.., subject)| subject == "Your password was reset"), "{emails:?}");
-}
-
-#[tokio::test]
-async fn a_full_outbox_fails_nobodys_task() {
-    let world = World::new();
-    enable_email(&world, NoticeRecipients::default());
-    for number in 0..QueuedEmail::MAX_WAITING as u128 {
-        let id = EmailId(uuid::Uuid::from_u128(number));
-        let content = world.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();
-        let not_after = world.clock.now().plus(Span::hours(1));
-        world.consensus.apply(Action::QueueMail { id, subject: None, content, not_after }).unwrap();
-    }
-    let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
-    assert_eq!(world.consensus.state().outbox_count().waiting, QueuedEmail::MAX_WAITING);
 }
 
 #[tokio::test]

@@ -102,6 +102,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::Objection(_) => "objections",
         CellKey::Trust(_) => "bases of grants",
         CellKey::Allowance | CellKey::UserAllowance(_) => "allowances of an upgrade",
+        CellKey::RecentEvents(..) => "recent events that rules remember",
         CellKey::TypedNames(_) => "names under which attempts failed",
         CellKey::DomainHistorySince => "start of the domain's password history",
         CellKey::KnownObject(..) => "ids of groups and OUs",

@@ -7,7 +7,9 @@ use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::keyring::WrapKey;
 use crate::keys::node_keys::NewKeys;
 use crate::keys::rotation::KeyRotation;
+use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
 use rustls_pki_types::CertificateDer;
@@ -87,13 +89,17 @@ async fn token(world: &World, role: NodeRole) -> String {
 }
 
 #[tokio::test]
-async fn api_token_details_are_audited() {
+async fn an_api_token_commits_with_its_audited_details_and_its_alert() {
     let world = world().await;
     let actor = Actor::LocalOperator(NodeId(1));
     let scopes = [ApiScope::Read].into();
-    world.admission.create_api_token(actor, "ci", scopes, None).await.unwrap();
+    let id = EmailId(uuid::Uuid::nil());
+    let content = world.admission.keyring.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();
+    let alerts = PromisedEmails { subject: None, emails: vec![SealedEmail { id, content }] };
+    world.admission.create_api_token(actor, "ci", scopes, None, alerts).await.unwrap();
     let state = world.cluster.local_state();
-    let made = state.audit().next_back().unwrap().detail.as_ref().unwrap();
+    assert!(state.email(id).is_some());
+    let made = state.audit().nth_back(1).unwrap().detail.as_ref().unwrap();
     let note = world.admission.keyring.open(KeyPurpose::AuditDetail, &[], made).unwrap();
     assert_eq!(note.as_slice(), b"ci; scopes: read; never ends");
 }

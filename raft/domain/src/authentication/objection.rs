@@ -79,18 +79,22 @@ pub struct ObjectionRecord {
     /// The names of the API tokens that the objection has revoked, from feature level 11 on.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) revoked_tokens: Vec<String>,
+    /// From feature level 12 on. Only [`Self::clear`] ends it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_open: bool,
 }
 
 impl ObjectionRecord {
     pub(crate) fn objection(&self, now: Timestamp) -> Option<Objection> {
         self.latest.filter(|objection| {
-            now < objection.at.plus(Objection::LINK_LIFETIME) || !self.suspended.is_empty()
+            self.is_open || now < objection.at.plus(Objection::LINK_LIFETIME) || !self.suspended.is_empty()
         })
     }
 
     pub(crate) fn clear(&mut self) {
         self.suspended.clear();
         self.is_cleared = true;
+        self.is_open = false;
         if let Some(objection) = &mut self.latest {
             objection.is_lock_lifted = true;
         }

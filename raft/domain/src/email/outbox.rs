@@ -7,7 +7,7 @@
 
 use super::address::EmailAddress;
 use crate::types::document;
-use crate::types::ids::{EmailId, KeyedHash, PolicyId};
+use crate::types::ids::{EmailId, KeyedHash, PolicyId, TicketId};
 use crate::types::language::Language;
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -47,6 +47,9 @@ pub struct QueuedEmail {
     /// The results of the delivery attempts, from feature level 7 on.
     #[serde(default, with = "document::only", skip_serializing_if = "DeliveryAttempts::is_empty")]
     pub tries: DeliveryAttempts,
+    /// The open ticket whose end it waits for, from feature level 12 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub held_by: Option<TicketId>,
 }
 
 /// The results of the attempts to deliver a waiting email.
@@ -174,6 +177,8 @@ impl QueuedEmail {
     pub const MAX_WAITING: usize = 2_000;
     /// The maximum total size of the waiting emails.
     pub const MAX_TOTAL_BYTES: usize = 16 * 1024 * 1024;
+    /// Notifications and alerts find room until the outbox is this many times full.
+    pub const PROMISED_ROOM: usize = 10;
     /// The maximum size of one email, in bytes.
     pub const MAX_CONTENT_BYTES: usize = 32 * 1024;
     /// The maximum number of closed emails that the state remembers.
@@ -189,10 +194,30 @@ impl QueuedEmail {
     /// The maximum retry delay.
     pub const MAX_RETRY_DELAY: Span = Span::minutes(30);
 
-    /// Whether it waits, no node is sending it now, and it is not set aside.
+    pub(crate) fn new(
+        id: EmailId,
+        subject: Option<KeyedHash>,
+        content: Sealed,
+        now: Timestamp,
+        not_after: Timestamp,
+    ) -> Self {
+        Self {
+            id,
+            subject,
+            queued_at: now,
+            not_after: not_after.min(now.plus(Self::MAX_LIFETIME)),
+            attempts: 0,
+            state: EmailState::Waiting { content, claim: None },
+            tries: DeliveryAttempts::default(),
+            held_by: None,
+        }
+    }
+
+    /// Whether it waits, no node is sending it now, and it is neither held nor set aside.
     #[must_use]
     pub fn is_due(&self, at: Timestamp) -> bool {
         at < self.not_after
+            && self.held_by.is_none()
             && self.is_unclaimed(at)
             && self.tries.unfinished < DeliveryAttempts::MAX_UNFINISHED
     }
@@ -304,6 +329,7 @@ mod tests {
             attempts: 0,
             state: EmailState::Closed { result: EmailResult::Expired, at: Timestamp(0) },
             tries: DeliveryAttempts::default(),
+            held_by: None,
         };
         let pauses: Vec<u64> = [0, 1, 2, 5, 6, 63, 64, u32::MAX]
             .into_iter()

@@ -36,7 +36,9 @@ mod passkey_domain;
 mod password;
 mod person;
 mod placement;
+mod promised_emails;
 mod radius;
+mod recent_events;
 mod removal;
 mod retention;
 mod revocation;
@@ -197,6 +199,11 @@ impl<'a> ApplyContext<'a> {
             Action::QueueMail { id, subject, content, not_after } => {
                 self.queue_email(id, subject, content, not_after)
             }
+            Action::WithEmails(action, emails) => self.apply_with_emails(action.0, emails),
+            Action::QueuePromisedEmails(emails) => {
+                self.queue_promised_emails(emails, None);
+                Ok(CommandEffect::Done)
+            }
             Action::ClaimMail { id, claim } => self.claim_email(id, claim),
             Action::CloseMail { id, result } => self.close_email(id, result),
             Action::SendMailCode(new) => self.send_email_code(new.subject, *new),
@@ -321,6 +328,7 @@ impl<'a> ApplyContext<'a> {
         self.state.edit().totals().audit_seq = seq;
         self.state.edit().totals().audit_head = record.hash;
         self.note_approver_cooldown(&record);
+        self.remember_event(&record);
         self.state.edit().audit().insert(seq, record);
         if let Some(oldest) = seq.checked_sub(AUDIT_WINDOW) {
             self.state.edit().audit().remove(&oldest);

@@ -28,10 +28,10 @@ impl Slot<Self> for Arc<RealmCas> {
     }
 }
 
-/// Uses the compact form, which programs of every level read, unless the email has results of attempts.
+/// Uses the compact form, which programs of every level read, unless the email is held or has results of attempts.
 pub(super) const EMAIL_FORMAT: CellFormat<QueuedEmail> = CellFormat {
     write: |email| match email.clone() {
-        email if email.tries.is_empty() => StateCell::Mail(email),
+        email if email.tries.is_empty() && email.held_by.is_none() => StateCell::Mail(email),
         email => StateCell::MailDocument(JsonDocument(email)),
     },
     ..cell!(Mail | MailDocument)

@@ -3,10 +3,12 @@
 
 mod levels;
 mod nodes;
+mod promised_emails;
 mod roles;
 mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
+pub use promised_emails::PromisedEmails;
 pub use trust::{GrantStep, TrustChange};
 
 use crate::authentication::call::CallStep;
@@ -451,6 +453,11 @@ pub enum Action {
     },
     /// The raise before it has the audit record.
     RecordAllowances(AllowanceBatch),
+    /// Queues the emails if the action is accepted. Those of a ticket's opening state an unknown outcome, and are held until it closes
+    /// with that. As a document, the action cannot nest without limit.
+    WithEmails(Box<JsonDocument<Self>>, PromisedEmails),
+    /// For a change that is no command.
+    QueuePromisedEmails(PromisedEmails),
 }
 
 impl Action {
@@ -466,7 +473,7 @@ impl Action {
     /// The base revision, if this action changes the configuration.
     #[must_use]
     pub fn edited_revision(&self) -> Option<Revision> {
-        match self {
+        match self.bare() {
             Self::ChangeConfig { base, .. } | Self::EditConfig { base, .. } => Some(*base),
             _ => None,
         }
@@ -477,7 +484,7 @@ impl Action {
     #[must_use]
     pub fn is_audited(&self) -> bool {
         !matches!(
-            self,
+            self.bare(),
             Self::MoveWebhook { .. }
                 | Self::NoteTokenUse(_)
                 | Self::TrackObject(..)

@@ -1,6 +1,8 @@
 //! The rules of the replicated state, as properties over sequences of commands.
 
 #[cfg(test)]
+mod audit_window;
+#[cfg(test)]
 mod clocks;
 #[cfg(test)]
 mod commands;
@@ -26,6 +28,8 @@ mod objections;
 mod outbox;
 #[cfg(test)]
 mod projection;
+#[cfg(test)]
+mod promised_emails;
 #[cfg(test)]
 mod properties;
 #[cfg(test)]

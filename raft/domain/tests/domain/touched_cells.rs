@@ -32,7 +32,7 @@ cell_kinds! {
         MailCode TurnedOff Task Webhook EndedSession JoinTokenRecord ApiTokenRecord Credential Exchange
         PasswordRecord Controllers RevokedComputer AnsweredChallenge OfflineResponse BulkTask BulkUsers
         Revocation Cookie FailingOpen Streak KnownBrowsers RightAttempts ClaimedStaff HadFactor Objection
-        Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames;
+        Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames RecentEvents;
 }
 
 proptest! {

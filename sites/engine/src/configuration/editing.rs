@@ -7,7 +7,7 @@ use super::{directory_names, history, scripts, sealed_passwords, tracking};
 use crate::audit::note::seal_with_facts;
 use crate::error::AppError;
 use crate::locale::realm_texts;
-use crate::notify::alerts;
+use crate::notify::{alerts, promise};
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
@@ -16,7 +16,7 @@ use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undo_change};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, PromisedEmails};
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -290,18 +290,14 @@ impl ValidatedEdit {
         let sender = [&self.next, &*self.current].into_iter().find(|config| config.general.email.is_some());
         let harms =
             if sender.is_some() { self.judge(ports, COMMIT_FRESHNESS).await.warnings } else { Vec::new() };
-        // Before the commit, which may take away the connection through which they are found.
-        let recipients = if harms.is_empty() {
-            Vec::new()
-        } else {
-            alerts::recipients(ports, &self.current, &self.next).await
-        };
+        let mut emails = PromisedEmails::default();
+        if let Some(sender) = sender.filter(|_| !harms.is_empty()) {
+            let recipients = alerts::recipients(ports, &self.current, &self.next).await;
+            emails = alerts::compose(ports, sender, &recipients, &actor, &harms.join("\n\n"), &note);
+        }
         let action = Action::change_config(self.current.revision, self.change);
-        match ports.commit_with_detail(actor.clone(), action, detail).await {
+        match promise::commit(ports, &actor, action, detail, emails).await {
             Ok(CommandEffect::Config(revision)) => {
-                if let Some(sender) = sender {
-                    alerts::send(ports, sender, &recipients, &actor, &harms.join("\n\n"), &note).await;
-                }
                 tracking::learn_added(ports, &self.current, &self.next).boxed().await;
                 Ok(revision)
             }

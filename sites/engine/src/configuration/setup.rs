@@ -15,6 +15,7 @@ use passquorum_domain::ports::{Vault, VaultError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, Revision};
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -22,7 +23,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 
 /// The address of the set-up on a node's site.
 pub const SETUP_PATH: &str = "/admin/setup";
-const LINK_TTL: Span = Span::hours(24);
+const LINK_TTL: Span = EventKind::SetupLinkMade.lifetime();
 /// Long enough to wait for an administrator of the domain who runs the script.
 const SESSION_TTL: Span = Span::hours(8);
 
@@ -46,7 +47,7 @@ fn link_mac(
 
 /// The audit record about the newest link.
 fn latest_link_seq(state: &RealmState) -> Option<u64> {
-    state.audit().rev().find(|record| record.event == AuditEvent::SetupLinkMade).map(|record| record.seq)
+    state.recent_events(None, EventKind::SetupLinkMade).latest.first().map(|link| link.seq)
 }
 
 /// The link of a new realm.
@@ -84,8 +85,7 @@ pub async fn issue_link(ports: &Ports, actor: Actor) -> Result<String, AppError>
 /// Whether the key of a link is valid in this state.
 pub fn is_valid_key(ports: &Ports, state: &RealmState, key: &str) -> bool {
     let (Some(config), link_seq) = (state.config(), latest_link_seq(state)) else { return false };
-    // The record about a newer link may have left the audit window.
-    let is_known = link_seq.is_some() || state.audit().next().is_none_or(|oldest| oldest.seq == 1);
+    let is_known = link_seq.is_some() || !state.may_lack_events_since(ports.now().minus(LINK_TTL));
     let verify_key = || {
         let key = URL_SAFE_NO_PAD.decode(key).ok()?;
         let (expires_at, mac) = key.split_first_chunk()?;
@@ -104,11 +104,11 @@ pub fn seal_session(ports: &Ports, state: &RealmState, browser: BrowserId) -> Re
     SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION_TTL), &state.totals().audit_seq)
 }
 
-/// Whether a browser with this cookie may change the configuration. The audit must show that no link was made since it came in.
+/// Whether a browser with this cookie may change the configuration. No link may have been made since it came in.
 pub fn is_valid_session(ports: &Ports, state: &RealmState, browser: BrowserId, cookie: &str) -> bool {
     let is_latest = |seq: u64| {
-        state.audit().next().is_some_and(|oldest| oldest.seq <= seq)
-            && state.audit_after(seq).all(|record| record.event != AuditEvent::SetupLinkMade)
+        latest_link_seq(state)
+            .map_or_else(|| !state.may_lack_events_since(ports.now().minus(SESSION_TTL)), |link| link <= seq)
     };
     state.config().is_some_and(|config| is_open(config))
         && SealedCookie::Setup.open(ports, browser, cookie).is_some_and(is_latest)

@@ -1,6 +1,7 @@
 //! Keeps the record of the configured groups and OUs: their ids, present names and members.
 
 use crate::error::AppError;
+use crate::notify::{alerts, promise};
 use crate::ports::Ports;
 use crate::ports::listings::ListingContent;
 use crate::users::listing::{self, Freshness, Job};
@@ -174,8 +175,8 @@ pub async fn adopt(
                 format!("domain {}: {name} is {} instead of {}. {effect}", domain.alias, new.id, old.id);
             let detail = Some(ports.seal_detail(&note)?);
             let adoption = action(connection, &name, TrackingChange::Adopt(new));
-            ports.commit_with_detail(actor.clone(), adoption, detail).await?;
-            crate::notify::alerts::report(ports, &actor, &effect, "").await;
+            let emails = alerts::prepare(ports, &actor, &effect, "").await;
+            promise::commit(ports, &actor, adoption, detail, emails).await?;
             adopted.push(Adoption { name, effect });
         }
     }

@@ -7,7 +7,7 @@ use crate::error::{AppError, ConflictKind};
 use crate::locale::MessageKey;
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{TextMessage, passcodes, send_text};
-use crate::notify::{self, EmailDraft};
+use crate::notify::{self, EmailDraft, promise};
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
 use passquorum_domain::authentication::email_code::SealedEmail;
@@ -20,7 +20,7 @@ use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::GrantStep;
+use passquorum_domain::state::command::{GrantStep, PromisedEmails};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{EmailId, ExchangeId, KeyedHash, RequestId};
@@ -179,10 +179,9 @@ pub async fn send_link(
         .basis
         .clone()
         .unwrap_or_else(|| Basis { was_enabled: !record.status.is_closed(), ..state.new_basis(subject) });
-    let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, basis, &note).await?;
-    if policy.safeguards.limits_links() && state.stored_outcome(sender.request).is_none() {
-        notify_account(app, &sender, &account).await;
-    }
+    let notices = compose_notices(app, &account).await;
+    let (valid_from, valid_until) =
+        store_link(ports, &sender, policy, new_link, basis, &note, notices).await?;
 
     if let LinkDestination::Phone(provider, number) = &options.destination {
         let message = MessageKey("link-message")
@@ -198,20 +197,15 @@ pub async fn send_link(
 }
 
 /// Tells the account's own mailbox, since the link goes to an address that the sender chose.
-async fn notify_account(app: &App, sender: &LinkSender, account: &NewAccount<'_>) {
-    let task = app.texts_in(None).text(MessageKey("link-notice-task").0);
+async fn compose_notices(app: &App, account: &NewAccount<'_>) -> PromisedEmails {
     let NewAccount { policy, record, subject, .. } = account;
-    let actor = sender.actor.clone();
-    notify::report_helpdesk_task(
-        &app.ports,
-        actor,
-        policy,
-        record,
-        &app.ports.consensus.local_state().party(*subject),
-        &task,
-        EmailTemplate::TaskDone,
-    )
-    .await;
+    if !policy.safeguards.limits_links() {
+        return PromisedEmails::default();
+    }
+    let task = app.texts_in(None).text(MessageKey("link-notice-task").0);
+    let user = app.ports.consensus.local_state().party(*subject);
+    notify::compose_helpdesk_emails(&app.ports, policy, record, &user, &task, EmailTemplate::TaskDone, None)
+        .await
 }
 
 fn validity_period(
@@ -235,19 +229,27 @@ async fn store_link(
     new_link: NewLink,
     basis: Basis,
     note: &str,
+    notices: PromisedEmails,
 ) -> Result<(Timestamp, Timestamp), AppError> {
     let subject = new_link.subject;
     let secret = new_link.secret;
     let action = GrantStep::Link { link: Box::new(new_link), is_limited: policy.safeguards.limits_links() }
         .into_action(basis);
-    ports
-        .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))
-        .await
-        .map_err(|error| match (error.code, error.until) {
-            (ErrorCode::Locked, Some(until)) => AppError::new(ErrorCode::Forbidden)
-                .with_message(MessageKey("link-too-many").with("until", until)),
-            _ => error,
-        })?;
+    promise::commit_once(
+        ports,
+        sender.request,
+        &sender.actor,
+        action,
+        Some(ports.seal_detail(note)?),
+        notices,
+    )
+    .await
+    .map_err(|error| match (error.code, error.until) {
+        (ErrorCode::Locked, Some(until)) => {
+            AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-too-many").with("until", until))
+        }
+        _ => error,
+    })?;
     let state = ports
         .current_state()
         .await

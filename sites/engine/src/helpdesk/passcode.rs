@@ -11,7 +11,6 @@ use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::methods::passcodes;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
-use crate::notify;
 use crate::visitor::FormData;
 use passquorum_domain::authentication::passcode::{HelpdeskPasscode, Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
@@ -117,7 +116,6 @@ pub(crate) async fn assign(
 ) -> Result<Message, AppError> {
     let TaskSubmission { context, user, .. } = submission;
     let ports = &context.app.ports;
-    let actor = context.staff.actor();
     let subject = user.subject;
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
     let email = recipient.clone().map(|to| delivery::compose(ports, user, to, &passcode.text, lifetime));
@@ -130,7 +128,9 @@ pub(crate) async fn assign(
         is_approved: user.is_approved(),
         email: email.transpose()?,
     }));
-    submission.commit_once(step.into_action(user.basis.clone())).await?;
+    let emails =
+        submission.compose_emails("Helpdesk: assign passcode", EmailTemplate::PasscodeAssigned, None).await;
+    submission.commit_once(step.into_action(user.basis.clone()), emails).await?;
     let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
     let state = ports.current_state().await.map_err(unknown_outcome)?;
     let stored = state.passcode(subject, ports.now()).filter(|stored| stored.secret == passcode.secret);
@@ -138,17 +138,6 @@ pub(crate) async fn assign(
     let Some(&Passcode { valid_from, until, .. }) = stored else {
         return Err(AppError::new(ErrorCode::TicketUsed));
     };
-    let task = "Helpdesk: assign passcode";
-    notify::report_helpdesk_task(
-        ports,
-        actor,
-        &user.policy,
-        &user.record,
-        &user.basis.user,
-        task,
-        EmailTemplate::PasscodeAssigned,
-    )
-    .await;
     if let Some(to) = recipient {
         let from = valid_from.map_or_else(|| ports.now(), passcodes::round_up_start);
         return Ok(MessageKey("passcode-sent")

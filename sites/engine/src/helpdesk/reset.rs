@@ -26,17 +26,16 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError, ResetOptions};
-use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
-use passquorum_domain::state::ticket::{TicketKind, TicketResult};
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::recent_events::{EventKind, RecentEvents};
+use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::TicketId;
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::Span;
 use zeroize::Zeroizing;
 
-/// How many typed passwords for one user the history or the domain may refuse within [`GUESS_WINDOW`], over all operators.
-const MAX_GUESSES: usize = 3;
-const GUESS_WINDOW: Span = Span::hours(1);
+/// How many typed passwords for one user the history or the domain may refuse within an hour, over all operators.
+const MAX_GUESSES: usize = RecentEvents::MAX_KEPT;
 
 /// A password that meets the rules.
 pub struct PreparedReset {
@@ -280,14 +279,7 @@ async fn check_guess_limit(
 ) -> Result<(), AppError> {
     let state = context.app.ports.current_state().await?;
     let now = context.app.ports.now();
-    let is_refused = |record: &&AuditRecord| {
-        let AuditEvent::TicketClosed(id, TicketResult::Failed { code }) = &record.event else { return false };
-        matches!(record.actor, Actor::Helpdesk(_))
-            && code == ErrorCode::PasswordPolicy.as_str()
-            && state.ticket(*id).is_some_and(|ticket| ticket.kind == TicketKind::Reset)
-    };
-    let recent = state.audit_of(user.subject).filter(|record| now.since(record.at) < GUESS_WINDOW);
-    if recent.filter(is_refused).count() < MAX_GUESSES {
+    if state.live_events(Some(user.subject), EventKind::PasswordRefused, now).count() < MAX_GUESSES {
         return Ok(());
     }
     Err(AppError::new(ErrorCode::PasswordPolicy).with_message(MessageKey("reset-too-many-guesses")))

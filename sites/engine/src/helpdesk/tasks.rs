@@ -12,17 +12,16 @@ use crate::audit::note::describe_methods;
 use crate::error::{AppError, ConflictKind};
 use crate::locale::{Message, MessageKey};
 use crate::methods::suspension;
-use crate::notify;
-use crate::notify::TaskNotification;
+use crate::notify::{self, TaskNotification, promise};
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use crate::run::{TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket};
 use crate::users::read_back;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::email::EmailTemplate;
+use passquorum_domain::email::{EmailParameter, EmailTemplate};
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, random_uuid};
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, PromisedEmails};
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{RequestId, TicketId};
@@ -58,21 +57,9 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
     let ports = &context.app.ports;
     let actor = context.staff.actor();
     let detail = Some(ports.seal_detail(&context.audit_note(user))?);
-    match ports.commit_with_detail(actor.clone(), Action::LiftLock(user.subject), detail).await {
-        Ok(_) => {
-            let task = "Helpdesk: unlock profile";
-            notify::report_helpdesk_task(
-                ports,
-                actor,
-                &user.policy,
-                &user.record,
-                &user.basis.user,
-                task,
-                EmailTemplate::LockLifted,
-            )
-            .await;
-            Ok(MessageKey("lock-lifted").into())
-        }
+    let emails = submission.compose_emails("Helpdesk: unlock profile", EmailTemplate::LockLifted, None).await;
+    match promise::commit(ports, &actor, Action::LiftLock(user.subject), detail, emails).await {
+        Ok(_) => Ok(MessageKey("lock-lifted").into()),
         Err(error) if error.code == ErrorCode::NotFound => Ok(NO_LOCK.into()),
         Err(error) => Err(error),
     }
@@ -88,16 +75,11 @@ pub(crate) async fn clear_objection(submission: &TaskSubmission<'_>) -> Result<M
         &context.audit_note(user),
     )
     .await?;
-    let task = "Helpdesk: clear objection";
-    notify::report_cleared_objection(
-        &context.app.ports,
-        context.staff.actor(),
-        &user.policy,
-        &user.record,
-        user.subject,
-        task,
-    )
-    .await;
+    // Only now the addresses that were suspended get it too.
+    let variant = Some(EmailParameter::ObjectionCleared);
+    let emails =
+        submission.compose_emails("Helpdesk: clear objection", EmailTemplate::LockLifted, variant).await;
+    promise::queue(&context.app.ports, &context.staff.actor(), emails).await;
     Ok(MessageKey("objection-cleared").into())
 }
 
@@ -251,17 +233,17 @@ impl TaskSubmission<'_> {
     ) -> Result<(TicketId, TicketFuture<T>), AppError> {
         let TaskDescriptor { kind, task, template } = descriptor;
         let Self { context, user, .. } = self;
-        let actor = context.staff.actor();
         let notification = TaskNotification::for_helpdesk_task(
             &user.config,
             &user.policy,
             &user.record.user,
             user.subject,
-            actor,
             task,
             template,
         )
-        .map(|notification| notification.with_methods(user.basis.user.methods.clone()));
+        .map(|notification| {
+            notification.with_methods(user.basis.user.methods.clone()).with_record(Some(user.record.clone()))
+        });
         let methods = describe_methods(&user.basis.user.methods, None).filter(|_| kind == TicketKind::Reset);
         let change =
             TicketedChange { methods, notification, ..self.ticketed_change(kind, context.audit_note(user))? };
@@ -269,13 +251,33 @@ impl TaskSubmission<'_> {
         Ok((change.ticket, Box::pin(async move { execute_with_ticket(&ports, change, work).await })))
     }
 
+    /// The emails about a task that changes only the log.
+    pub(super) async fn compose_emails(
+        &self,
+        task: &str,
+        template: EmailTemplate,
+        variant: Option<EmailParameter>,
+    ) -> PromisedEmails {
+        let (ports, user) = (&self.context.app.ports, self.user);
+        notify::compose_helpdesk_emails(
+            ports,
+            &user.policy,
+            &user.record,
+            &user.basis.user,
+            task,
+            template,
+            variant,
+        )
+        .await
+    }
+
     /// Commits an action that changes only the log. A repeated form does not commit it again.
-    pub(crate) async fn commit_once(&self, action: Action) -> Result<(), AppError> {
+    pub(crate) async fn commit_once(&self, action: Action, emails: PromisedEmails) -> Result<(), AppError> {
         let Self { context, user, .. } = self;
         let ports = &context.app.ports;
         let actor = context.staff.actor();
         let detail = Some(ports.seal_detail(&context.audit_note(user))?);
-        ports.commit_with_id(self.request_id()?, actor, action, detail).await.map(drop)
+        promise::commit_once(ports, self.request_id()?, &actor, action, detail, emails).await
     }
 
     /// The id of the form's command. A form without an id gets a new one each time.

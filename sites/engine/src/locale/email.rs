@@ -206,10 +206,10 @@ pub fn render_email(
     preferred: Option<&Language>,
     values: &EmailParameters,
 ) -> RenderedEmail {
-    // A text about a failure, also an administrator's, would deny a change that may have been made.
+    // Any other text, also an administrator's, would claim or deny a change that may have been made.
     let replacement = match template {
-        EmailTemplate::TaskFailed if values.is_outcome_unknown() => Some("task-unknown"),
         EmailTemplate::AdministratorFailed if values.is_outcome_unknown() => Some("administrator-unknown"),
+        _ if values.is_outcome_unknown() => Some("task-unknown"),
         EmailTemplate::AdministratorObjection if values.contains(EmailParameter::OnlyAlerted) => {
             Some("administrator-recovery-objection")
         }
@@ -263,7 +263,11 @@ pub fn render_email(
         body
     };
     let button_label = texts.text(if has_link { "objection-title" } else { button_key(name).0 });
-    let task = texts.translate_default(values.get(EmailParameter::Task).unwrap_or_default());
+    let task = match built_in_text(template.name(), &language) {
+        // The helpdesk's tasks have only English names.
+        Some((subject, _)) if template == EmailTemplate::HelpdeskReset && replacement.is_some() => subject,
+        _ => texts.translate_default(values.get(EmailParameter::Task).unwrap_or_default()),
+    };
     let values = values.with_formatted_times(|at| texts.format_time(at)).with(EmailParameter::Task, &task);
     RenderedEmail::new(language, &subject, &body, &button_label, &values)
 }

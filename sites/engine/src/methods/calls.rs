@@ -3,20 +3,18 @@
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
-use passquorum_domain::authentication::call::CallEvent;
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 const DIGITS: u8 = 6;
-const DECLINE_WARNING_LIFETIME: Span = Span::hours(24);
 pub const NUMBER_FIELD: &str = "number";
 pub(crate) const CALL_ENDED: MessageKey = MessageKey("call-ended");
 
@@ -33,9 +31,7 @@ pub(crate) fn find_recent_decline(
     subject: KeyedHash,
     now: Timestamp,
 ) -> Option<Timestamp> {
-    let record =
-        state.audit_of(subject).find(|record| record.event == AuditEvent::Call(CallEvent::Declined))?;
-    (now < record.at.plus(DECLINE_WARNING_LIFETIME)).then_some(record.at)
+    state.live_events(Some(subject), EventKind::CallDeclined, now).next().map(|decline| decline.at)
 }
 
 pub(crate) fn generate_number(ports: &Ports) -> String {

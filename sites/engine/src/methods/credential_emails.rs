@@ -18,12 +18,10 @@ use crate::users;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate, NoticeRecipients, QueuedEmail};
+use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate, NoticeRecipients};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{RetrySafety, random_uuid};
-use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
-use passquorum_domain::types::ids::{CredentialId, EmailId, KeyedHash, RequestId};
+use passquorum_domain::types::ids::{CredentialId, EmailId, KeyedHash};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -155,15 +153,4 @@ pub(crate) async fn compose_removed(
     };
     let content = seal_email_with_id(id, ports, settings, to, draft)?;
     Ok(Some(SealedEmail { id, content }))
-}
-
-/// Queues emails that their command could not take along. Errors are only logged.
-pub(crate) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, emails: Vec<SealedEmail>) {
-    for SealedEmail { id, content } in emails {
-        let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
-        let action = Action::QueueMail { id, subject: Some(subject), content, not_after };
-        if let Err(error) = ports.commit_with_id(RequestId::Client(id.0), actor.clone(), action, None).await {
-            tracing::warn!(failure = %error, "a mail about a method could not be queued");
-        }
-    }
 }

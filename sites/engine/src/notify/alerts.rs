@@ -3,13 +3,14 @@
 use crate::audit::audit_text::describe_actor;
 use crate::error::AppError;
 use crate::locale::email::render_security_alert;
-use crate::notify;
+use crate::notify::{self, promise};
 use crate::ports::Ports;
 use crate::users;
 use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::PromisedEmails;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -20,11 +21,15 @@ const MAX_MAILBOXES: usize = 10;
 const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(1));
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Reports a change that is not one of the configuration.
+/// The alerts about a change that is not one of the configuration.
+pub async fn prepare(ports: &Ports, actor: &Actor, text: &str, note: &str) -> PromisedEmails {
+    let Some(config) = ports.local_config() else { return PromisedEmails::default() };
+    compose(ports, &config, &addresses(ports, &config).await, actor, text, note)
+}
+
+/// Reports a change that is no single command.
 pub async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
-    if let Some(config) = ports.local_config() {
-        send(ports, &config, &addresses(ports, &config).await, actor, text, note).await;
-    }
+    promise::queue(ports, actor, prepare(ports, actor, text, note).await).await;
 }
 
 /// The addresses from before and after a change.
@@ -84,15 +89,15 @@ async fn add_mailboxes(
     Ok(())
 }
 
-pub(crate) async fn send(
+pub(crate) fn compose(
     ports: &Ports,
     config: &RealmConfig,
     recipients: &[EmailAddress],
     actor: &Actor,
     text: &str,
     note: &str,
-) {
-    let Some(settings) = &config.general.email else { return };
+) -> PromisedEmails {
+    let Some(settings) = &config.general.email else { return PromisedEmails::default() };
     let mut author = describe_actor(actor);
     if let Actor::ApiToken(id) = actor {
         author.extend(ports.consensus.local_state().api_token(*id).map(|token| format!(" ({})", token.name)));
@@ -100,14 +105,14 @@ pub(crate) async fn send(
     let ending =
         if note.is_empty() { ".".to_owned() } else { format!(": {}", shorten(note, MAX_NOTE_CHARS)) };
     let details = format!("{}\n\nChanged by {}{ending}", shorten(text, MAX_TEXT_CHARS), author);
-    for to in recipients {
+    let seal = |to: &EmailAddress| {
         let rendered =
             render_security_alert(&config.general, settings, &details, &notify::common_parameters(ports));
-        notify::queue_or_log(ports, Actor::Realm, None, "security-alert", |id| {
+        notify::seal_or_log(ports, |id| {
             notify::seal_rendered(id, ports, settings, to.clone(), rendered, None)
         })
-        .await;
-    }
+    };
+    PromisedEmails { subject: None, emails: recipients.iter().filter_map(seal).collect() }
 }
 
 fn shorten(text: &str, max_chars: usize) -> String {

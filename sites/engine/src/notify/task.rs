@@ -2,7 +2,7 @@
 
 use super::owner::AccountOwner;
 use super::{
-    EmailDraft, LOOKUP_TIMEOUT, is_subscribed, objection_link, queue_or_log, seal_email_with_id,
+    EmailDraft, LOOKUP_TIMEOUT, is_subscribed, objection_link, seal_email_with_id, seal_or_log,
     user_parameters,
 };
 use crate::error::AppError;
@@ -15,7 +15,7 @@ use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate, NoticeRecipients};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
-use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::PromisedEmails;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
@@ -28,11 +28,10 @@ use tokio::time::timeout;
 #[derive(Clone)]
 pub struct TaskNotification {
     config: Arc<RealmConfig>,
-    policy: PolicyId,
+    policy: Option<PolicyId>,
     notices: NoticeRecipients,
     user: UserRef,
     subject: KeyedHash,
-    actor: Actor,
     task: String,
     success_template: EmailTemplate,
     /// The kind of notification, if the task succeeds.
@@ -101,11 +100,10 @@ impl TaskNotification {
                 | TicketKind::RunCommand
                 | TicketKind::HelpdeskWorkflow => NotificationEvent::Other,
             },
-            policy: task.policy.id,
+            policy: Some(task.policy.id),
             optional: task.policy.optional_notifications(),
             user: user.clone(),
             subject,
-            actor: Actor::User(subject),
             task: task.name.to_owned(),
             success_template: match task.action {
                 TicketKind::Reset => EmailTemplate::PasswordReset,
@@ -136,7 +134,6 @@ impl TaskNotification {
         policy: &ManagementPolicy,
         user: &UserRef,
         subject: KeyedHash,
-        actor: Actor,
         task: &str,
         success_template: EmailTemplate,
     ) -> Option<Self> {
@@ -146,17 +143,38 @@ impl TaskNotification {
             config: Arc::clone(config),
             notices,
             event: NotificationEvent::Helpdesk,
-            policy: policy.id,
+            policy: Some(policy.id),
             optional: policy.optional_notifications(),
             user: user.clone(),
             subject,
-            actor,
             task: task.to_owned(),
             success_template,
             failure_template: None,
             language: None,
             former_address: None,
             record: None,
+            methods: BTreeSet::new(),
+            variant: None,
+        })
+    }
+
+    /// Tells the owner of a connected account that another account's task has reset it. No setting turns this off, since the policy of
+    /// that task is not the owner's.
+    pub(crate) fn for_connected_reset(ports: &Ports, owner: UserRecord, task: &str) -> Option<Self> {
+        Some(Self {
+            config: ports.local_config().filter(|config| config.general.email.is_some())?,
+            notices: NoticeRecipients { user: true, administrators: false },
+            event: NotificationEvent::Password,
+            policy: None,
+            optional: BTreeSet::new(),
+            user: owner.user.clone(),
+            subject: users::subject(ports, &owner.user).ok()?,
+            task: task.to_owned(),
+            success_template: EmailTemplate::PasswordReset,
+            failure_template: None,
+            language: None,
+            former_address: None,
+            record: Some(owner),
             methods: BTreeSet::new(),
             variant: None,
         })
@@ -178,10 +196,18 @@ impl TaskNotification {
     }
 
     /// Says that connected systems, which `task` names, may not have the new password. The email about the password itself goes as always.
-    pub(crate) async fn report_failed_systems(self, ports: &Ports, task: String, code: ErrorCode) {
-        if let Some(prepared) = (Self { task, ..self }).prepare(ports).await {
-            prepared.queue(ports, Err(code)).await;
-        }
+    pub(crate) async fn compose_failed_systems(
+        self,
+        ports: &Ports,
+        task: String,
+        code: ErrorCode,
+    ) -> PromisedEmails {
+        let prepared = Self { task, ..self }.prepare(ports).await;
+        prepared.map(|prepared| prepared.compose(ports, Err(code))).unwrap_or_default()
+    }
+
+    fn policy(&self) -> Option<&ManagementPolicy> {
+        self.config.policy(self.policy?)
     }
 
     /// Reads the user's addresses. This happens before the task, so that after it only the log is needed.
@@ -190,7 +216,7 @@ impl TaskNotification {
             Some(record) => record,
             None => read_account(ports, &self.user).await?,
         };
-        let owner = AccountOwner::read(ports, &record, self.config.policy(self.policy)).await;
+        let owner = AccountOwner::read(ports, &record, self.policy()).await;
         if ports.consensus.local_state().is_suspended(self.subject, &MethodId::PrivateAddress) {
             self.former_address = None;
         }
@@ -222,149 +248,90 @@ pub struct PreparedNotification {
 }
 
 impl PreparedNotification {
-    /// Queues the emails about the outcome of the task. Errors are only logged.
-    pub async fn queue(self, ports: &Ports, result: Result<(), ErrorCode>) {
-        let Self { notice: notification, record, owner } = &self;
-        let (to_user, to_administrators, reason) = match result {
-            Ok(()) => (Some(notification.success_template), EmailTemplate::AdministratorDone, None),
-            // The page tells the user at once to choose another password.
-            Err(ErrorCode::PasswordPolicy) => return,
-            Err(code) => (notification.failure_template, EmailTemplate::AdministratorFailed, Some(code)),
+    /// The emails about this outcome of the task. Errors are only logged.
+    #[must_use]
+    pub fn compose(&self, ports: &Ports, result: Result<(), ErrorCode>) -> PromisedEmails {
+        let Self { notice: notification, record, owner } = self;
+        // The page tells the user at once to choose another password.
+        let is_reported = result != Err(ErrorCode::PasswordPolicy);
+        let Some(settings) = notification.config.general.email.as_ref().filter(|_| is_reported) else {
+            return PromisedEmails::default();
         };
         let values = user_parameters(ports, record, &notification.task)
-            .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
+            .with(EmailParameter::Reason, result.err().map_or("", ErrorCode::as_str));
         let values = if let Some(variant) = notification.variant { values.with(variant, "") } else { values };
-        let policy = notification.config.policy(notification.policy);
-        let values = objection_link::add(ports, policy, &notification.user, &notification.methods, values);
-        let Some(settings) = &notification.config.general.email else { return };
-        let actor = || notification.actor.clone();
-        let event = if result.is_ok() { notification.event } else { NotificationEvent::Failure };
-        let subject = Some(notification.subject);
-        let former = notification.former_address.as_ref().filter(|_| result.is_ok());
+        let values = objection_link::add(
+            ports,
+            notification.policy(),
+            &notification.user,
+            &notification.methods,
+            values,
+        );
         let mut emails = Vec::new();
-        if let Some(template) =
-            to_user.filter(|_| is_subscribed(ports, notification.subject, event, &notification.optional))
-        {
-            emails.extend(owner.addresses.iter().filter(|to| Some(*to) != former).map(|to| (to, template)));
-        }
-        emails.extend(former.map(|to| (to, EmailTemplate::PrivateAddressChanged)));
         if notification.notices.user {
-            for (to, template) in emails {
-                let draft = EmailDraft {
-                    template,
-                    policy: Some(notification.policy),
-                    language: notification.language.as_ref(),
-                    values: &values,
-                };
-                queue_or_log(ports, actor(), subject, template.name(), |id| {
+            let former = notification.former_address.as_ref().filter(|_| result.is_ok());
+            let addresses = owner.addresses.iter().filter(|to| Some(*to) != former);
+            let template = self.user_template(ports, result);
+            let recipients = addresses.filter_map(|to| Some((to, template?)));
+            for (to, template) in
+                recipients.chain(former.map(|to| (to, EmailTemplate::PrivateAddressChanged)))
+            {
+                let language = notification.language.as_ref();
+                let draft = EmailDraft { template, policy: notification.policy, language, values: &values };
+                emails.extend(seal_or_log(ports, |id| {
                     owner.seal_notice(id, ports, settings, to.clone(), draft)
-                })
-                .await;
+                }));
             }
         }
         if notification.notices.administrators {
+            let template = if result.is_ok() {
+                EmailTemplate::AdministratorDone
+            } else {
+                EmailTemplate::AdministratorFailed
+            };
+            let draft = EmailDraft { template, policy: None, language: None, values: &values };
             for to in &settings.administrators {
-                let draft =
-                    EmailDraft { template: to_administrators, policy: None, language: None, values: &values };
-                queue_or_log(ports, actor(), subject, draft.template.name(), |id| {
+                emails.extend(seal_or_log(ports, |id| {
                     seal_email_with_id(id, ports, settings, to.clone(), draft)
-                })
-                .await;
+                }));
             }
+        }
+        PromisedEmails { subject: Some(notification.subject), emails }
+    }
+
+    /// An unknown outcome has the template of a success, and so its link "This was not me". The reason selects another text.
+    fn user_template(&self, ports: &Ports, result: Result<(), ErrorCode>) -> Option<EmailTemplate> {
+        let TaskNotification { subject, event, optional, success_template, failure_template, .. } =
+            &self.notice;
+        let success = is_subscribed(ports, *subject, *event, optional).then_some(*success_template);
+        let failure =
+            failure_template.filter(|_| is_subscribed(ports, *subject, NotificationEvent::Failure, optional));
+        let is_reset =
+            matches!(success_template, EmailTemplate::PasswordReset | EmailTemplate::HelpdeskReset);
+        match result {
+            Ok(()) => success,
+            Err(ErrorCode::UnknownOutcome) if is_reset || failure_template.is_some() => success.or(failure),
+            Err(_) => failure,
         }
     }
 }
 
-/// Notifies about a task of the helpdesk that changed only the log, not the directory.
-pub async fn report_helpdesk_task(
+/// The emails about a task of staff that changes only the log, not the directory. `variant` selects another text of the template.
+pub(crate) async fn compose_helpdesk_emails(
     ports: &Ports,
-    actor: Actor,
     policy: &ManagementPolicy,
     record: &UserRecord,
     user: &Party,
     task: &str,
-    done: EmailTemplate,
-) {
-    let Some(config) = ports.local_config() else { return };
-    if let Some(notification) =
-        TaskNotification::for_helpdesk_task(&config, policy, &record.user, user.person, actor, task, done)
-        && let Some(prepared) = notification
-            .with_methods(user.methods.clone())
-            .with_record(Some(record.clone()))
-            .prepare(ports)
-            .await
-    {
-        prepared.queue(ports, Ok(())).await;
-    }
-}
-
-/// Tells the user that an administrator has assigned them a passcode.
-pub(crate) async fn report_administrator_passcode(
-    ports: &Ports,
-    actor: Actor,
-    policy: &ManagementPolicy,
-    record: &UserRecord,
-    user: &Party,
-    is_only_for_sign_in: bool,
-) {
-    let Some(config) = ports.local_config() else { return };
-    let (task, template) = ("Administrator: assign passcode", EmailTemplate::PasscodeAssigned);
-    let Some(mut notification) = TaskNotification::for_helpdesk_task(
-        &config,
-        policy,
-        &record.user,
-        user.person,
-        actor,
-        task,
-        template,
-    ) else {
-        return;
+    template: EmailTemplate,
+    variant: Option<EmailParameter>,
+) -> PromisedEmails {
+    let prepare = async {
+        let config = ports.local_config()?;
+        let notification =
+            TaskNotification::for_helpdesk_task(&config, policy, &record.user, user.person, task, template)?;
+        let (methods, record) = (user.methods.clone(), Some(record.clone()));
+        TaskNotification { methods, record, variant, ..notification }.prepare(ports).await
     };
-    notification.variant = is_only_for_sign_in.then_some(EmailParameter::NeedsPasscode);
-    if let Some(prepared) =
-        notification.with_methods(user.methods.clone()).with_record(Some(record.clone())).prepare(ports).await
-    {
-        prepared.queue(ports, Ok(())).await;
-    }
-}
-
-/// Tells the user that their suspended methods work again.
-pub(crate) async fn report_cleared_objection(
-    ports: &Ports,
-    actor: Actor,
-    policy: &ManagementPolicy,
-    record: &UserRecord,
-    subject: KeyedHash,
-    task: &str,
-) {
-    let Some(config) = ports.local_config() else { return };
-    let template = EmailTemplate::LockLifted;
-    let Some(mut notification) =
-        TaskNotification::for_helpdesk_task(&config, policy, &record.user, subject, actor, task, template)
-    else {
-        return;
-    };
-    notification.variant = Some(EmailParameter::ObjectionCleared);
-    if let Some(prepared) = notification.with_record(Some(record.clone())).prepare(ports).await {
-        prepared.queue(ports, Ok(())).await;
-    }
-}
-
-/// Tells the owner of a connected account that another account's task has reset it. No setting turns this off, since the policy of
-/// that task is not the owner's.
-pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &UserRecord, task: &str) {
-    let Some(config) = ports.local_config() else { return };
-    let Some(settings) = &config.general.email else { return };
-    let recipient = AccountOwner::read(ports, owner, None).await;
-    let subject = users::subject(ports, &owner.user).ok();
-    let values =
-        objection_link::add(ports, None, &owner.user, &BTreeSet::new(), user_parameters(ports, owner, task));
-    let draft =
-        EmailDraft { template: EmailTemplate::PasswordReset, policy: None, language: None, values: &values };
-    for to in &recipient.addresses {
-        queue_or_log(ports, actor.clone(), subject, draft.template.name(), |id| {
-            recipient.seal_notice(id, ports, settings, to.clone(), draft)
-        })
-        .await;
-    }
+    prepare.await.map(|prepared| prepared.compose(ports, Ok(()))).unwrap_or_default()
 }

@@ -42,6 +42,8 @@ pub fn max_age_after_changes(ports: &Ports) -> Span {
                 | AuditEvent::TicketClosed(..)
         )
     });
+    // A change may have left the window.
+    let last_change = last_change.or_else(|| state.audit().next().filter(|oldest| oldest.seq > 1));
     let Some(record) = last_change else { return MAX_CENSUS_AGE };
     let pause =
         state.statistics().map_or(0, UserStatistics::served_users).saturating_mul(PAUSE_MILLIS_PER_USER);

@@ -6,6 +6,7 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::guard::ChangePermit;
 use crate::methods::{credential_emails, suspension};
+use crate::notify::promise;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::directory::UserRef;
@@ -14,6 +15,7 @@ use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::PromisedEmails;
 use passquorum_domain::types::ids::KeyedHash;
 
 #[derive(Clone, Copy, Default)]
@@ -96,7 +98,7 @@ impl DisputedProfile {
                 }
             }
         }
-        credential_emails::queue(ports, actor, subject, emails).await;
+        promise::queue(ports, actor, PromisedEmails { subject: Some(subject), emails }).await;
     }
 
     /// Follows the removal.

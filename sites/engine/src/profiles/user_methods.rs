@@ -23,10 +23,11 @@ use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::directory::LoginName;
+use passquorum_domain::email::{EmailParameter, EmailTemplate};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
-use passquorum_domain::state::command::GrantStep;
+use passquorum_domain::state::command::{GrantStep, PromisedEmails};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
@@ -229,15 +230,12 @@ pub async fn clear_objection(
     let state = ports.current_state().await?;
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
     if let Some(policy) = policy.or(config.policies.first()) {
-        notify::report_cleared_objection(
-            ports,
-            actor.clone(),
-            policy,
-            &matches.first.record,
-            subject,
-            "Administrator: clear objection",
-        )
-        .await;
+        let (task, template) = ("Administrator: clear objection", EmailTemplate::LockLifted);
+        let (record, user) = (&matches.first.record, state.party(subject));
+        let variant = Some(EmailParameter::ObjectionCleared);
+        let emails =
+            notify::compose_helpdesk_emails(ports, policy, record, &user, task, template, variant).await;
+        notify::promise::queue(ports, actor, emails).await;
     }
     let credentials = credentials::list(ports, &state, subject);
     Ok(UserMethods::new(name, &credentials, cleared))
@@ -359,21 +357,15 @@ async fn issue_passcode(
         email: None,
     };
     let action = GrantStep::Passcode(Box::new(grant)).into_action(basis);
-    ports
-        .commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&with_ticket(&name, ticket))?))
-        .await?;
     let needs_password = is_limited || serving.is_none_or(|(policy, _)| !policy.accepts_passcodes());
+    let mut emails = PromisedEmails::default();
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
-        notify::report_administrator_passcode(
-            ports,
-            actor.clone(),
-            policy,
-            record,
-            &state.party(subject),
-            needs_password,
-        )
-        .await;
+        let (task, template) = ("Administrator: assign passcode", EmailTemplate::PasscodeAssigned);
+        let (user, variant) = (state.party(subject), needs_password.then_some(EmailParameter::NeedsPasscode));
+        emails = notify::compose_helpdesk_emails(ports, policy, record, &user, task, template, variant).await;
     }
+    let detail = Some(ports.seal_detail(&with_ticket(&name, ticket))?);
+    notify::promise::commit(ports, actor, action, detail, emails).await?;
     Ok(UserPasscode {
         user: name,
         passcode: passcode.text.format_grouped().to_string(),

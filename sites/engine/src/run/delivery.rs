@@ -8,7 +8,7 @@ use crate::connected_systems::results::{SystemResult, SystemTries};
 use crate::connected_systems::{self, SystemAccount, SystemError};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::notify::{self, TaskNotification};
+use crate::notify::{TaskNotification, promise};
 use crate::ports::{Ports, request_state};
 use crate::request_log;
 use crate::users::standing::UserStanding;
@@ -96,8 +96,11 @@ impl PasswordDelivery {
             }
             let task = texts.format(&MessageKey("systems-task").with("systems", labels.join(", ")));
             let notification = notification.clone();
-            let ports = self.ports.clone();
-            tokio::spawn(async move { notification.report_failed_systems(&ports, task, code).await });
+            let (ports, actor) = (self.ports.clone(), self.actor.clone());
+            tokio::spawn(async move {
+                promise::queue(&ports, &actor, notification.compose_failed_systems(&ports, task, code).await)
+                    .await;
+            });
         }
     }
 
@@ -107,6 +110,10 @@ impl PasswordDelivery {
     ) -> Result<TicketedOutcome<(), SystemError>, AppError> {
         let ports = self.ports.clone();
         let tries = SystemTries::load(&ports, &*ports.current_state().await?, self.main, &account.system)?;
+        let user_email = self.email.as_deref().map(str::to_lowercase);
+        let other_owner = account
+            .served_record()
+            .filter(|owner| owner.email.as_deref().map(str::to_lowercase) != user_email);
         let change = TicketedChange {
             account: None,
             actor: self.actor.clone(),
@@ -119,28 +126,14 @@ impl PasswordDelivery {
             kind: TicketKind::ConnectedPassword,
             note: format!("{}: {}: {}", self.note, account.system.label, account.describe()),
             methods: None,
-            notification: None,
+            notification: other_owner
+                .and_then(|owner| TaskNotification::for_connected_reset(&ports, owner, &self.task_name)),
             run: None,
         };
         let account = account.clone();
         let user = self.user.clone();
         let password = self.password.clone();
-        let user_email = self.email.as_deref().map(str::to_lowercase);
-        let other_owner = account
-            .served_record()
-            .filter(|owner| owner.email.as_deref().map(str::to_lowercase) != user_email);
-        let actor = self.actor.clone();
-        let task = self.task_name.clone();
-        let work = async move {
-            let result = account.set_password(&ports, &user, &password, tries.may_be_set).await;
-            // Within the ticket's task, so that closing the browser does not prevent the email.
-            if result.is_ok()
-                && let Some(owner) = other_owner
-            {
-                notify::report_connected_reset(&ports, actor, &owner, &task).await;
-            }
-            result
-        };
+        let work = async move { account.set_password(&ports, &user, &password, tries.may_be_set).await };
         execute_with_ticket(&self.ports, change, work).await
     }
 }

@@ -4,9 +4,8 @@ use super::RunContext;
 use crate::error::AppError;
 use crate::notify::{self, NotifiedTask, TaskNotification};
 use crate::users::stored_profile;
-use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::objection::Objection;
-use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::state::ticket::TicketKind;
 
 impl RunContext<'_> {
@@ -38,25 +37,13 @@ impl RunContext<'_> {
 
     /// A passcode removes the private address, which gets a notice of that. A user with no other address must still get their password.
     fn has_passcode_removed_address(&self) -> bool {
-        let since = self.app.ports.now().minus(Objection::TASK_DURATION);
+        let (state, now) = (self.app.ports.consensus.local_state(), self.app.ports.now());
+        let latest = |kind| state.live_events(Some(self.subject()), kind, now).next();
+        let spent = latest(EventKind::PasscodeSpent).map_or(0, |spent| spent.seq);
+        let mut changes =
+            [EventKind::AddressWritten, EventKind::AddressRemoved].into_iter().filter_map(latest);
         self.has_passcode()
-            && self
-                .app
-                .ports
-                .consensus
-                .local_state()
-                .audit_of(self.subject())
-                .take_while(|record| record.at >= since && record.event != AuditEvent::PasscodeSpent)
-                .any(|record| {
-                    matches!(
-                        (&record.actor, &record.event),
-                        (
-                            Actor::User(_),
-                            AuditEvent::TicketOpened(_, TicketKind::WritePrivateAddress)
-                                | AuditEvent::CredentialRemoved(CredentialKind::PrivateAddress)
-                        )
-                    )
-                })
+            && changes.any(|change| change.seq > spent && now.since(change.at) <= Objection::TASK_DURATION)
     }
 
     /// Prepares the emails about the outcome of an action.

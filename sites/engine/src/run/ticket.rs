@@ -6,7 +6,7 @@ use crate::audit::note::{describe_methods, seal_with_facts};
 use crate::error::AppError;
 use crate::locale::text;
 use crate::methods::{revocation, suspension};
-use crate::notify::TaskNotification;
+use crate::notify::{TaskNotification, promise};
 use crate::ports::{Ports, request_state};
 use crate::request_log;
 use crate::users::read_back;
@@ -19,18 +19,23 @@ use passquorum_domain::email::EmailAddress;
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, PromisedEmails};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{KeyedHash, TicketId};
+use passquorum_domain::types::ids::{KeyedHash, RequestId, TicketId};
 use passquorum_domain::types::time::Span;
 use std::fmt::Display;
+use std::time::Duration;
+use tokio::time::{sleep, timeout};
 use tracing::Instrument as _;
 
 /// Longer than any directory call may take, so that the leader's sweep does not close a ticket while its work still runs.
 const TICKET_TTL: Span = Span::minutes(2);
 /// The same for a connected system. If a node stops, its open ticket delays the user's next task this long.
 const SYSTEM_TICKET_TTL: Span = Span::seconds(30);
+const CLOSE_RETRY_DELAY: Duration = Duration::from_secs(3);
+/// Shorter than the state remembers a request, so that no try counts twice.
+const CLOSE_RETRY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The error of work under a ticket.
 pub trait HasErrorCode: Display + Send + 'static {
@@ -262,8 +267,10 @@ async fn open_and_execute<T, E: HasErrorCode>(
         Some(notification) => notification.prepare(&ports).await,
         None => None,
     };
+    let emails_for = |outcome| email.as_ref().map(|email| email.compose(&ports, outcome)).unwrap_or_default();
     let ttl = if kind == TicketKind::ConnectedPassword { SYSTEM_TICKET_TTL } else { TICKET_TTL };
     let open = Action::OpenTicket { ticket, subject, kind, node: ports.consensus.node_id(), life: ttl };
+    let open = promise::hold(&ports, emails_for(Err(ErrorCode::UnknownOutcome)), open);
     let detail = Some(seal_with_facts(&ports, &note, methods.as_deref())?);
     match ports.commit_with_detail(actor.clone(), open, detail).await {
         Err(error) if error.code == ErrorCode::UnknownOutcome => {
@@ -284,12 +291,6 @@ async fn open_and_execute<T, E: HasErrorCode>(
         tracing::warn!(%ticket, "the directory accepted a change, but does not show it");
         outcome = Err(ErrorCode::UnknownOutcome);
     }
-    if let Some(email) = email {
-        // The answer to the user does not wait for the email. A node that stops waits only for open tickets, so the email is started before
-        // this one is closed.
-        let ports = ports.clone();
-        tokio::spawn(async move { email.queue(&ports, outcome).await });
-    }
     match (kind, outcome) {
         (TicketKind::WriteProfile, Ok(())) => {
             suspension::release(&ports, &actor, subject, MethodId::Answers).await
@@ -304,7 +305,7 @@ async fn open_and_execute<T, E: HasErrorCode>(
     let revoke = OptionFuture::from(
         may_have_set_password.then(|| revocation::revoke_proofs(&ports, &actor, subject, run)),
     );
-    join(revoke, close_ticket(&ports, actor.clone(), ticket, outcome)).await;
+    join(revoke, close_ticket(&ports, actor.clone(), ticket, outcome, emails_for(outcome))).await;
     Ok(match result {
         Ok(value) => TicketedOutcome::Done(value),
         Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketedOutcome::Unknown,
@@ -312,14 +313,35 @@ async fn open_and_execute<T, E: HasErrorCode>(
     })
 }
 
-/// Commits the outcome. If that fails, the leader's sweep closes the ticket as unknown, but the user still reads the real answer.
-async fn close_ticket(ports: &Ports, actor: Actor, ticket: TicketId, outcome: Result<(), ErrorCode>) {
+/// Commits the outcome. If that fails, the user still reads the real answer, and the node goes on trying. If it dies or stays cut off,
+/// the leader's sweep closes the ticket as unknown, which sends the held emails.
+async fn close_ticket(
+    ports: &Ports,
+    actor: Actor,
+    ticket: TicketId,
+    outcome: Result<(), ErrorCode>,
+    emails: PromisedEmails,
+) {
     let result = match outcome {
         Ok(()) => TicketResult::Done,
         Err(ErrorCode::UnknownOutcome) => TicketResult::Unknown,
         Err(code) => TicketResult::Failed { code: code.as_str().to_owned() },
     };
-    if let Err(error) = ports.commit(actor, Action::CloseTicket { ticket, result }).await {
-        tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change");
+    let close = promise::release(ports, &actor, emails, Action::CloseTicket { ticket, result }).await;
+    let (ports, request) = (ports.clone(), RequestId::internal(ports.now(), random_uuid(&*ports.entropy)));
+    let try_to_close = move || {
+        let (ports, actor, close) = (ports.clone(), actor.clone(), close.clone());
+        async move { ports.commit_with_id(request, actor, close, None).await }
+    };
+    if let Err(error) = try_to_close().await {
+        tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change yet");
+        tokio::spawn(timeout(CLOSE_RETRY_TIMEOUT, async move {
+            loop {
+                sleep(CLOSE_RETRY_DELAY).await;
+                if try_to_close().await.is_ok() {
+                    break;
+                }
+            }
+        }));
     }
 }

@@ -4,8 +4,9 @@ use crate::attempt::limits;
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use crate::methods::{credential_emails, grants, method_id};
+use crate::methods::{grants, method_id};
 use crate::notify::objection_link::{self, DisputedNotice};
+use crate::notify::promise;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::stored_profile::{self, StoredProfile};
@@ -16,8 +17,9 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::state::command::{Action, TrustChange};
+use passquorum_domain::state::command::{Action, PromisedEmails, TrustChange};
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -124,10 +126,12 @@ async fn alert(
     if ports.now() >= notified_at.plus(Objection::LINK_LIFETIME) {
         return Err(void_link_error());
     }
-    let event = AuditEvent::Objected { until: Timestamp(0) };
-    if !state.audit_of(subject).any(|record| record.event == event && record.at >= notified_at) {
-        ports.record_audit(Actor::Anonymous, event, Some(subject), note).await?;
-        credential_emails::queue(ports, &Actor::Anonymous, subject, alerts).await;
+    let subject = Some(subject);
+    let earlier = state.recent_events(subject, EventKind::ObjectionAlerted).latest;
+    if earlier.iter().all(|alert| alert.at < notified_at) {
+        let action = Action::Record { event: AuditEvent::Objected { until: Timestamp(0) }, subject };
+        let (detail, emails) = (ports.seal_detail(note)?, PromisedEmails { subject, emails: alerts });
+        promise::commit(ports, &Actor::Anonymous, action, Some(detail), emails).await?;
     }
     Ok(())
 }

@@ -16,8 +16,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::projections::findings::{Finding, FindingCode, reset_policies};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, Revision};
 use passquorum_domain::types::time::{Span, Timestamp};
 use record::PolicyRecord;
@@ -261,14 +260,11 @@ impl Rehearser {
     }
 }
 
-/// Answers are in the directory, so the state knows them only from the daily count and the audit.
+/// Answers are in the directory, so the state knows them only from the daily count and the recent events.
 pub fn has_registration(state: &RealmState) -> bool {
     state.all_credentials().next().is_some()
         || state
             .statistics()
             .is_some_and(|statistics| statistics.policies.iter().any(|policy| policy.registered > 0))
-        || state
-            .audit()
-            .rev()
-            .any(|record| matches!(record.event, AuditEvent::TicketOpened(_, TicketKind::WriteProfile)))
+        || !state.users_with_event(EventKind::AnswersWritten, state.totals().latest).is_empty()
 }

@@ -14,6 +14,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord};
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -160,12 +161,12 @@ pub(super) async fn has_duplicate_id(ports: &Ports, config: &RealmConfig, record
     true
 }
 
-/// Strangers can cause any number of lookups, so an id gets one record in the audit window.
+/// Strangers can cause any number of lookups, so an id gets one record a day.
 async fn audit_duplicate_id(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), AppError> {
     let key = bare_key(ports, guid)?;
     let event = AuditEvent::NotServed(Site::SelfService);
     let state = ports.consensus.local_state();
-    if state.audit_of(key).any(|record| record.actor == Actor::Realm && record.event == event) {
+    if state.live_events(Some(key), EventKind::DuplicateId, ports.now()).next().is_some() {
         return Ok(());
     }
     ports.record_audit(Actor::Realm, event, Some(key), note).await

@@ -6,7 +6,7 @@ use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::{EmailResult, EmailState};
 use passquorum_domain::projections::factors::passkey_url_finding;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{AuditEvent, Site};
+use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::App;
@@ -98,14 +98,14 @@ fn certificate_step(app: &App) -> RolloutStep {
     RolloutStep { is_manual: is_behind_proxy, ..step }
 }
 
-/// The outbox forgets a sent email after a day, and the audit omits those of daily tasks.
+/// The outbox forgets a sent email after a day, and the recent events omit those of daily tasks.
 fn has_sent_email(state: &RealmState) -> bool {
     state.outbox().any(|email| matches!(email.state, EmailState::Closed { result: EmailResult::Sent, .. }))
-        || state.audit().any(|record| matches!(record.event, AuditEvent::MailClosed(_, EmailResult::Sent)))
+        || state.recent_events(None, EventKind::EmailSent).count > 0
 }
 
 fn operators_step(state: &RealmState, config: &RealmConfig, now: Timestamp) -> RolloutStep {
-    let has_signed_in = state.audit().any(|record| record.event == AuditEvent::SignedIn(Site::Helpdesk));
+    let has_signed_in = state.recent_events(None, EventKind::OperatorSignedIn).count > 0;
     let has_group =
         config.policies.iter().flat_map(|policy| &policy.helpdesk.groups).chain(&config.helpdesk).any(
             |role| {

@@ -12,7 +12,9 @@ use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::RightsQuery;
+use passquorum_domain::ports::history::HistoryFilter;
 use passquorum_domain::state::audit::EventOutcome;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::safeguards::Safeguard;
 use passquorum_sites_engine::error::AppError;
@@ -22,6 +24,7 @@ use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 
 pub(in crate::admin) const PAGE_PATH: &str = "/admin/setup/finish";
+const MAX_STORED_ENTRIES: usize = 100;
 
 #[derive(Template)]
 #[template(path = "admin/setup_finish.html")]
@@ -92,9 +95,17 @@ async fn check_user(ports: &Ports, config: &RealmConfig, input: &str) -> Result<
     findings.extend(user.directory.check_rights(&query).await?.iter().flat_map(findings::from_rights_report));
     let state = ports.current_state().await?;
     let subject = users::subject(ports, matches.user())?;
+    let (from, until, events) = (Timestamp(0), ports.now(), vec!["profile.write", "password.reset"]);
+    let filter = HistoryFilter { from, until, events, person: Some(subject), after: None };
+    let stored = ports.history.read_entries(&filter, None, MAX_STORED_ENTRIES).await.unwrap_or_default();
+    // The history may lag behind the window.
     let has_event = |event: &str| {
-        let mut records = state.audit_of(subject).map(|record| state.flatten_record(record));
-        records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)
+        let recent = state.audit_of(subject).map(|record| state.flatten_record(record));
+        let stored = stored.iter().map(|(_, entry)| entry).filter(|entry| entry.subject == Some(subject));
+        let mut all = recent
+            .map(|flat| (flat.event, flat.outcome))
+            .chain(stored.map(|entry| (entry.event.as_str(), entry.outcome)));
+        all.any(|found| found == (event, EventOutcome::Success))
     };
     findings.push(match has_event("profile.write") || user_methods::has_usable_credential(&state, subject) {
         true => SetupFinding::passed("The user has registered."),

@@ -41,6 +41,8 @@ pub(crate) struct FakeConsensus {
     /// What storage would restore: it learns only of the cells that commands have marked.
     pub(super) marked: Mutex<RealmState>,
     pub(super) quorum: Mutex<Quorum>,
+    /// After this many more commits the node is cut off.
+    pub(crate) commits_left: Mutex<Option<usize>>,
     /// Whether the status shows only the first node, as after `init`.
     pub(crate) is_alone: Mutex<bool>,
     /// The stale state that this node sees while it lags.
@@ -136,7 +138,7 @@ impl FakeConsensus {
 
 /// Users and operators reach site learners too, so every test of their pages checks this.
 fn assert_site_learner_could_serve(Command { actor, action, .. }: &Command) {
-    let is_setup = matches!((actor, action), (Actor::Anonymous, Action::EditConfig { .. }));
+    let is_setup = matches!((actor, action.bare()), (Actor::Anonymous, Action::EditConfig { .. }));
     if matches!(actor, Actor::Anonymous | Actor::User(_) | Actor::Helpdesk(_)) && !is_setup {
         assert!(action.is_allowed_for(NodeRole::SiteLearner), "a site learner refuses {action:?}");
     }
@@ -154,6 +156,9 @@ impl LeaderReads for FakeConsensus {
 impl Consensus for FakeConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         assert_site_learner_could_serve(&command);
+        if let Some(left) = lock(&self.commits_left).as_mut() {
+            *left = left.checked_sub(1).ok_or(ProposeError::NoQuorum)?;
+        }
         let quorum = *lock(&self.quorum);
         match quorum {
             Quorum::Whole => {

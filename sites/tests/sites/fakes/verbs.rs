@@ -1,8 +1,10 @@
 //! Operations on nodes, tokens and backups, as a cluster of two voters would answer them.
 
+use super::FakeConsensus;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::*;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, PromisedEmails};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::token::ApiScope;
@@ -11,6 +13,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use uuid::Uuid;
 
 /// Node 2 can be promoted and removed, node 3 removed by force; any node can lead. The join token `good` is valid.
@@ -88,8 +91,11 @@ impl UpgradeAdmin for Verbs {
     }
 }
 
+/// Of a new API token it stores only the alerts.
+pub(super) struct Admission(pub(super) Arc<FakeConsensus>);
+
 #[async_methods]
-impl NodeAdmission for Verbs {
+impl NodeAdmission for Admission {
     async fn admit(
         &self,
         request: JoinRequest,
@@ -135,7 +141,9 @@ impl NodeAdmission for Verbs {
         _: &str,
         _: BTreeSet<ApiScope>,
         _: Option<Span>,
+        alerts: PromisedEmails,
     ) -> Result<String, AdmissionError> {
+        drop(self.0.apply(Action::QueuePromisedEmails(alerts)));
         Ok("pqa1.x".into())
     }
 }

@@ -31,7 +31,7 @@ fn set_bobs_manager(world: &World, manager: &str) {
     world.directory.details.lock().unwrap().insert(("bob".into(), "manager".into()), manager.into());
 }
 
-async fn request(world: &World, operator: &mut Browser, account: &str) -> ApprovalId {
+pub(super) async fn request(world: &World, operator: &mut Browser, account: &str) -> ApprovalId {
     let page = send(world, operator, account, &REQUEST).await;
     assert!(page.html.contains("waits for a second person"), "{}", page.html);
     let state = world.consensus.state();
@@ -39,7 +39,7 @@ async fn request(world: &World, operator: &mut Browser, account: &str) -> Approv
     found.unwrap().request.id
 }
 
-async fn decide(browser: &mut Browser, site: &str, id: ApprovalId, decision: &str) -> StatusCode {
+pub(super) async fn decide(browser: &mut Browser, site: &str, id: ApprovalId, decision: &str) -> StatusCode {
     let path = format!("/{site}/approvals");
     browser.get(&path).await;
     browser.submit(&path, &[("id", &id.to_string()), ("decision", decision)]).await.status

@@ -69,6 +69,11 @@ pub(crate) async fn confirm(world: &World, key: &TotpKey, number: &str) -> Brows
     caller
 }
 
+pub(super) async fn decline(world: &World, key: &TotpKey) {
+    let (number, _) = create_number(world, &mut hilda(world).await).await;
+    pass_method(world, key, &number).await.post(STEP, &[("decline-call", "on")]).await;
+}
+
 #[tokio::test]
 async fn only_the_confirming_browser_sets_the_password() {
     let (world, key) = realm().await;
@@ -182,8 +187,7 @@ async fn a_declined_call_warns_approvers() {
         policy.safeguards.approvers = [ApproverKind::Staff].into();
     });
     let mut operator = hilda(&world).await;
-    let (number, _) = create_number(&world, &mut operator).await;
-    pass_method(&world, &key, &number).await.post(STEP, &[("decline-call", "on")]).await;
+    decline(&world, &key).await;
     let request = [("reason", "Called back on the desk phone"), ("task-ResetPassword", "on")];
     send(&world, &mut operator, "alice", &request).await;
     let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;

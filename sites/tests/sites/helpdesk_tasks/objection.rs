@@ -13,6 +13,9 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::{Activity, UnlockAccount, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::RequestId;
 use passquorum_sites_engine::profiles::user_methods;
 
 const PATH: &str = "/self-service/not-me";
@@ -25,7 +28,7 @@ fn realm(helpdesk: HelpdeskPolicy) -> World {
     world
 }
 
-fn links(world: &World) -> Vec<String> {
+pub(super) fn links(world: &World) -> Vec<String> {
     let emails = letters(world);
     emails
         .iter()
@@ -41,7 +44,7 @@ async fn open_page(world: &World) -> Browser {
     browser
 }
 
-async fn confirm(world: &World, link: &str) -> StatusCode {
+pub(super) async fn confirm(world: &World, link: &str) -> StatusCode {
     open_page(world).await.submit(PATH, &[("link", link)]).await.status
 }
 
@@ -84,6 +87,34 @@ async fn the_password_registers_nothing_while_an_objection_is_open() {
     object(&world).await;
     world.clock.forward(Span::hours(25));
     assert!(!is_locked(&world).await && is_refused().await);
+}
+
+#[tokio::test]
+async fn only_its_clearing_ends_an_objection() {
+    for level in [FeatureLevel::FLOOR, FeatureLevel::CURRENT] {
+        let world = World::at_level(crate::fakes::config(), level);
+        configure(&world, all());
+        enable_email(&world, NoticeRecipients::default());
+        edit_policy(&world, |policy| policy.safeguards.objection_link = true);
+        crate::password_policies::change(&world, "alice", "Impostors-Own-71").await;
+        object(&world).await;
+        world.raise_to(FeatureLevel::CURRENT);
+        let alice = subject(&world, "alice");
+        let is_open = || world.consensus.state().has_open_objection(alice, world.clock.now());
+        for (once, (path, _, fields)) in TASK_FORMS.into_iter().enumerate() {
+            act(&mut hilda(&world).await, path, &named(&world, "alice", &once.to_string()), fields).await;
+            assert!(is_open(), "{path} at level {level}");
+        }
+        let name = LoginName::parse("alice").unwrap();
+        world.clock.forward(Span::days(400));
+        let at = world.clock.now();
+        let request = RequestId::Client(Uuid::new_v4());
+        let sweep = Command { request, at, actor: Actor::Realm, detail: None, action: Action::Sweep };
+        world.consensus.commit(sweep).unwrap();
+        assert!(is_open(), "level {level}");
+        user_methods::clear_objection(&world.ports(), &Actor::Realm, &name).await.unwrap();
+        assert!(!is_open());
+    }
 }
 
 #[tokio::test]
@@ -379,7 +410,7 @@ async fn a_disputed_method_verifies_no_caller() {
 }
 
 #[tokio::test]
-async fn the_helpdesk_removes_only_disputed_methods_and_unlocks() {
+async fn the_helpdesk_removes_only_disputed_methods_and_clears() {
     for (age, remaining) in [(Span::minutes(5), 0), (Span::hours(2), 1)] {
         let world = realm(all());
         add_app(&world, "alice").await;
@@ -398,8 +429,9 @@ async fn the_helpdesk_removes_only_disputed_methods_and_unlocks() {
         )
         .await;
         assert_eq!(world.consensus.state().credentials(subject(&world, "alice")).count(), remaining);
-        assert!(!find(&mut browser, "alice").await.html.contains("no suspect method remains"));
         act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "3"), &[]).await;
+        assert!(!find(&mut browser, "alice").await.html.contains("no suspect method remains"));
+        act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "4"), &[("objection", "clear")]).await;
         assert!(find(&mut browser, "alice").await.html.contains("no suspect method remains"));
         assert!(!is_locked(&world).await);
     }

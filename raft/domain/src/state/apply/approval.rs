@@ -46,8 +46,10 @@ impl RealmState {
     /// Whether somebody else may hold this person's account, so that they must approve nothing.
     #[must_use]
     pub fn is_barred_from_approving(&self, person: KeyedHash, now: Timestamp) -> bool {
-        // Only the audit window knows of changes from before feature level 9.
-        let audited = self.audit_of(person).filter_map(cooldown_end);
+        // Until the raise to feature level 12, only the audit window knows of changes from before level 9.
+        let audited =
+            (!self.level.has_safe_defaults()).then(|| self.audit_of(person).filter_map(cooldown_end));
+        let audited = audited.into_iter().flatten();
         let mut ends = self.approver_cooldowns.get(&person).copied().into_iter().chain(audited);
         ends.any(|end| now < end) || self.objection(person, now).is_some()
     }

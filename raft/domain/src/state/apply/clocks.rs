@@ -41,6 +41,14 @@ impl ApplyContext<'_> {
                 self.state.edit().objections().insert(subject, record);
             }
         }
+        for (key, mut events) in self.state.recent_events.clone() {
+            let until = now.plus(key.1.lifetime());
+            if events.until > until {
+                events.until = until;
+                events.latest.iter_mut().for_each(|event| event.at = event.at.min(now));
+                self.state.edit().recent_events().insert(key, events);
+            }
+        }
         let expires_at = now.plus(Action::MAX_TICKET_LIFETIME);
         for (id, ticket) in &self.state.tickets.clone() {
             if ticket.state == TicketState::Open && ticket.expires_at > expires_at {

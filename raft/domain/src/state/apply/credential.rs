@@ -8,7 +8,6 @@ use crate::authentication::email_code::SealedEmail;
 use crate::authentication::grant::TrustLoss;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::session::SessionId;
-use crate::email::QueuedEmail;
 use crate::planted::{self, PlantedBug};
 use crate::state::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
@@ -109,17 +108,6 @@ impl ApplyContext<'_> {
         };
         self.queue_notices(subject, emails);
         Ok(CommandEffect::Done)
-    }
-
-    pub(super) fn queue_notices(&mut self, subject: KeyedHash, emails: Vec<SealedEmail>) {
-        for SealedEmail { id, content } in emails {
-            // A full outbox must not keep a stolen credential valid.
-            if let Err(refusal) =
-                self.queue_email(id, Some(subject), content, self.at.plus(QueuedEmail::NOTICE_LIFETIME))
-            {
-                self.audit(AuditEvent::Refused(refusal), Some(subject));
-            }
-        }
     }
 
     /// A run may have passed its proofs before an administrator locked the user.

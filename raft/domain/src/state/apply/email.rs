@@ -79,25 +79,23 @@ impl ApplyContext<'_> {
         content: Sealed,
         not_after: Timestamp,
     ) -> Result<(), Rejection> {
-        self.check_email_content(&content)?;
-        let size = content.0.as_bytes().len();
-        if self.state.outbox.contains_key(&id) {
+        self.admit_email(QueuedEmail::new(id, subject, content, self.at, not_after), 1)
+    }
+
+    /// The outbox takes it unless it is `room` times full.
+    pub(super) fn admit_email(&mut self, email: QueuedEmail, room: usize) -> Result<(), Rejection> {
+        let content = email.content().ok_or(Rejection::NotFound)?;
+        self.check_email_content(content)?;
+        if self.state.outbox.contains_key(&email.id) {
             return Err(Rejection::ConditionFailed { current: None });
         }
         let count = self.state.outbox_count();
-        if count.waiting >= QueuedEmail::MAX_WAITING || count.bytes + size > QueuedEmail::MAX_TOTAL_BYTES {
+        if count.waiting >= room * QueuedEmail::MAX_WAITING
+            || count.bytes + content.0.as_bytes().len() > room * QueuedEmail::MAX_TOTAL_BYTES
+        {
             return Err(Rejection::OutboxFull);
         }
-        let email = QueuedEmail {
-            id,
-            subject,
-            queued_at: self.at,
-            not_after: not_after.min(self.at.plus(QueuedEmail::MAX_LIFETIME)),
-            attempts: 0,
-            state: EmailState::Waiting { content, claim: None },
-            tries: DeliveryAttempts::default(),
-        };
-        self.state.edit().outbox().insert(id, email);
+        self.state.edit().outbox().insert(email.id, email);
         Ok(())
     }
 

@@ -11,11 +11,13 @@ type Migration<'a> = fn(&mut ApplyContext<'a>);
 
 impl<'a> ApplyContext<'a> {
     /// What the raise to a level changes in the state, in this order. Logs replay it, so a released row never changes.
-    const RAISES: [(FeatureLevel, Migration<'a>); 5] = [
+    const RAISES: [(FeatureLevel, Migration<'a>); 7] = [
         (FeatureLevel::NINTH, Self::mark_audited_removals),
         (FeatureLevel::TENTH, Self::store_inferred_suspensions),
         (FeatureLevel::ELEVENTH, Self::store_token_roots),
         (FeatureLevel::ELEVENTH, Self::revoke_lost_tokens),
+        (FeatureLevel::TWELFTH, Self::store_window_events),
+        (FeatureLevel::TWELFTH, Self::store_open_objections),
         (FeatureLevel::TWELFTH, Self::adopt_safe_defaults),
     ];
 

@@ -13,7 +13,7 @@ use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 
 impl RealmState {
-    /// The user's objection, if it is recent or still suspends a method.
+    /// The user's objection, if it is recent or open.
     #[must_use]
     pub fn objection(&self, subject: KeyedHash, now: Timestamp) -> Option<Objection> {
         self.objections.get(&subject)?.objection(now)

@@ -6,7 +6,7 @@ use crate::authentication::objection::{NewObjection, Objection, ObjectionRecord}
 use crate::state::RealmState;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::ticket::TicketKind;
+use crate::state::recent_events::EventKind;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
@@ -27,6 +27,12 @@ impl RealmState {
     #[must_use]
     pub fn is_suspended(&self, subject: KeyedHash, method: &MethodId) -> bool {
         self.suspended_methods(subject).contains(method)
+    }
+
+    /// The account of the user's latest objection. It is unknown for one from below feature level 10.
+    #[must_use]
+    pub fn objecting_account(&self, subject: KeyedHash) -> Option<MaskedAccount> {
+        self.objections.get(&subject)?.account
     }
 
     /// The names of the API tokens that the user's objection has revoked.
@@ -73,43 +79,43 @@ impl RealmState {
             .map(MethodId::from)
     }
 
-    /// A profile has no date, so the audit decides. A write also counts if its record may have left the audit's window.
+    /// A profile has no date, so the recent events decide. A write also counts if the realm may have forgotten it.
     pub fn profile_written_in(
         &self,
         subject: KeyedHash,
         period: &RangeInclusive<Timestamp>,
     ) -> impl Iterator<Item = MethodId> {
-        let has_gap =
-            self.audit().next().is_some_and(|oldest| oldest.seq > 1 && oldest.at >= *period.start());
+        let has_gap = self.may_lack_events_since(*period.start());
         let parts = [
-            (MethodId::Answers, TicketKind::WriteProfile),
-            (MethodId::PrivateAddress, TicketKind::WritePrivateAddress),
+            (MethodId::Answers, EventKind::AnswersWritten),
+            (MethodId::PrivateAddress, EventKind::AddressWritten),
         ];
         parts.into_iter().filter_map(move |(method, kind)| {
-            let last_write = self.audit_of(subject).find(|record| {
-                matches!(record.actor, Actor::User(_))
-                    && matches!(record.event, AuditEvent::TicketOpened(_, opened) if opened == kind)
-            });
-            last_write.map_or(has_gap, |record| period.contains(&record.at)).then_some(method)
+            let writes = self.recent_events(Some(subject), kind).latest;
+            writes.first().map_or(has_gap, |last| period.contains(&last.at)).then_some(method)
         })
     }
 
-    /// Whether the user's objection still needs a person. A lock that has only expired does not close it.
+    /// Whether the user's objection still waits to be cleared.
     #[must_use]
     pub fn has_open_objection(&self, subject: KeyedHash, now: Timestamp) -> bool {
+        if self.level.has_safe_defaults() {
+            self.objections.get(&subject).is_some_and(|record| record.is_open)
+        } else {
+            self.infer_open_objection(subject, now)
+        }
+    }
+
+    /// Below feature level 12 an objection that suspends nothing ends with an unlock, or with its links.
+    fn infer_open_objection(&self, subject: KeyedHash, now: Timestamp) -> bool {
         self.objection(subject, now).is_some_and(|objection| {
             let is_cleared = self.level < FeatureLevel::TENTH && self.is_cleared_in_audit(subject);
             !(is_cleared || (objection.is_lock_lifted && self.suspended_methods(subject).is_empty()))
         })
     }
 
-    /// The users with an open objection. The account is unknown for one from below feature level 10.
-    pub fn open_objections(
-        &self,
-        now: Timestamp,
-    ) -> impl Iterator<Item = (KeyedHash, Option<MaskedAccount>)> {
-        let users = self.objections.iter().map(|(subject, record)| (*subject, record.account));
-        users.filter(move |(subject, _)| self.has_open_objection(*subject, now))
+    pub fn open_objections(&self, now: Timestamp) -> impl Iterator<Item = KeyedHash> {
+        self.objections.keys().copied().filter(move |subject| self.has_open_objection(*subject, now))
     }
 
     /// Whether a notice belongs to the user's way back: a passcode that was approved after their objection, and the hour after its
@@ -185,10 +191,12 @@ impl ApplyContext<'_> {
             earlier_approval: None,
         });
         let revoked_tokens = if earlier.is_some() { record.revoked_tokens } else { Vec::new() };
+        let is_open = self.state.level.has_safe_defaults();
         self.state.edit().objections().insert(
             subject,
             ObjectionRecord {
                 latest,
+                is_open,
                 account,
                 suspended: methods,
                 revoked_tokens,
@@ -231,6 +239,14 @@ impl ApplyContext<'_> {
         {
             record.recovery_links_until =
                 Some(passcode_end.plus(Objection::TASK_DURATION).plus(Objection::LINK_LIFETIME));
+        }
+    }
+
+    /// Stores what was inferred below feature level 12.
+    pub(super) fn store_open_objections(&mut self) {
+        for (subject, record) in self.state.objections.clone() {
+            let is_open = self.state.infer_open_objection(subject, self.at);
+            self.state.edit().objections().insert(subject, ObjectionRecord { is_open, ..record });
         }
     }
 

@@ -84,7 +84,9 @@ impl ApplyContext<'_> {
             }
         }
         self.state.edit().tickets().insert(id, closed);
+        let is_unknown = result == TicketResult::Unknown;
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));
+        self.end_hold(id, is_unknown);
         Ok(CommandEffect::Done)
     }
 

@@ -88,7 +88,13 @@ impl RealmState {
         match opening {
             _ if flat.causes_lock() => FlatRecord { event: "attempt.last", ..flat },
             Some(opening) => FlatRecord { event: opening.event.flat_name(), ..flat },
-            None => flat,
+            None => match record.event {
+                AuditEvent::TicketClosed(id, _) => FlatRecord {
+                    event: self.ticket(id).map_or(event, |ticket| ticket.kind.flat_name()),
+                    ..flat
+                },
+                _ => flat,
+            },
         }
     }
 }

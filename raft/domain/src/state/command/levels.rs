@@ -28,7 +28,7 @@ impl Action {
             Self::CountMethodAttempt(attempt) | Self::DecideMethodAttempt { attempt, .. } if attempt.origin.is_outside() => {
                 FeatureLevel::TWELFTH
             }
-            Self::CountNamedAttempt(_) | Self::DecideNamedAttempt { .. } | Self::RecordAllowances(_) => {
+            Self::CountNamedAttempt(_) | Self::DecideNamedAttempt { .. } | Self::RecordAllowances(_) | Self::WithEmails(..) | Self::QueuePromisedEmails(_) => {
                 FeatureLevel::TWELFTH
             }
             _ => FeatureLevel::FLOOR,

@@ -12,6 +12,9 @@ impl Action {
     /// somebody rights. A DMZ node commits nothing: voters do the work for its users.
     #[must_use]
     pub fn is_allowed_for(&self, role: NodeRole) -> bool {
+        if let Self::WithEmails(action, _) = self {
+            return action.0.may_have_emails() && action.0.is_allowed_for(role);
+        }
         match role {
             NodeRole::Voter => !self.is_leader_only(),
             NodeRole::SiteLearner => matches!(
@@ -33,6 +36,7 @@ impl Action {
                     | Self::EndSession { .. }
                     | Self::NoteTokenUse(_)
                     | Self::QueueMail { .. }
+                    | Self::QueuePromisedEmails(_)
                     | Self::AddCredential { .. }
                     | Self::RemoveCredential { .. }
                     | Self::ChangeCredential { .. }

@@ -4,6 +4,7 @@ use super::{PersonRemoval, Place, Removal};
 use crate::authentication::email_code::EmailCode;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::method_attempt::{AttemptOrigin, GuessableMethod, StreakKey};
+use crate::state::recent_events::EventKind;
 use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
@@ -47,6 +48,7 @@ impl RealmState {
             approvals,
             approver_cooldowns,
             typed_names,
+            recent_events,
             user_allowances,
             // Place::Methods, through an accessor.
             credentials: _,
@@ -170,6 +172,10 @@ impl RealmState {
                 add(approver_cooldowns.contains_key(&subject), CellKey::ApproverCooldown(subject));
                 add(typed_names.contains_key(&subject), CellKey::TypedNames(subject));
                 add(user_allowances.contains_key(&subject), CellKey::UserAllowance(subject));
+                let events = recent_events.range((Some(subject), EventKind::LinkSent)..);
+                for ((user, kind), _) in events.take_while(|((user, _), _)| *user == Some(subject)) {
+                    add(true, CellKey::RecentEvents(*user, *kind));
+                }
                 for key in person.sign_in_keys.iter().copied().chain([subject]) {
                     for target in AttemptTarget::shared_by(key) {
                         add(counters.contains_key(&target), CellKey::Counter(target));

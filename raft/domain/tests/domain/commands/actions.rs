@@ -22,7 +22,7 @@ use passquorum_domain::state::allowance::{AllowanceBatch, UserAllowance};
 use passquorum_domain::state::approval::ApprovalChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::bulk_task::BulkStep;
-use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps};
+use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, PromisedEmails};
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
@@ -198,6 +198,8 @@ impl Draw<'_> {
                 ticket: self.id(TicketId),
                 result: one_of!(self, TicketResult: Done, Unknown, Failed { code: "PQ-INTERNAL".into() }),
             },
+            3 * WithEmails(Box::new(JsonDocument(self.ticket_step())), self.promised_emails()),
+            QueuePromisedEmails(self.promised_emails()),
             BeginExchange {
                 subject,
                 id: self.id(ExchangeId),
@@ -269,6 +271,22 @@ impl Draw<'_> {
             FinishRun { run: self.run(), until },
             EndSession { session: self.run(), site: Site::SelfService, subject: self.maybe(subject), until },
         )
+    }
+
+    fn ticket_step(&self) -> Action {
+        let (ticket, subject) = (self.id(TicketId), self.user());
+        let open = Action::OpenTicket {
+            ticket,
+            subject,
+            kind: TicketKind::Reset,
+            node: self.node(),
+            life: self.span(),
+        };
+        self.pick(&[open, Action::CloseTicket { ticket, result: TicketResult::Done }])
+    }
+
+    fn promised_emails(&self) -> PromisedEmails {
+        PromisedEmails { subject: self.maybe(self.user()), emails: self.email().into_iter().collect() }
     }
 
     fn role(&self) -> NodeRole {
