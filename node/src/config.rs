@@ -23,6 +23,9 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+/// Longer than the shipped load balancers take to notice that a node stops.
+const DEFAULT_DRAIN: Duration = Duration::from_secs(5);
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeConfig {
     pub data: DataDir,
@@ -108,7 +111,7 @@ impl NodeConfig {
             site_locales: None,
             breached_passwords: None,
             site_connections: SiteConnectionLimits::default(),
-            drain: Duration::ZERO,
+            drain: DEFAULT_DRAIN,
             timing: RaftTiming::default(),
             engine: None,
             voters: VoterPolicy::default(),

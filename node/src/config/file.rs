@@ -9,8 +9,8 @@ mod write;
 pub use write::render;
 
 use super::{
-    AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming, ServedSite,
-    SiteCertificate, SiteConnectionLimits, SiteUrl, VoterPolicy,
+    AdSite, DEFAULT_DRAIN, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming,
+    ServedSite, SiteCertificate, SiteConnectionLimits, SiteUrl, VoterPolicy,
 };
 use crate::host::bounded_file;
 use crate::host::data_dir::DataDir;
@@ -171,7 +171,7 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
                 site_locales,
                 breached_passwords,
                 site_connections,
-                drain: drain.unwrap_or_default(),
+                drain: drain.unwrap_or(DEFAULT_DRAIN),
                 timing,
                 engine,
                 voters,

@@ -30,6 +30,10 @@ pub(crate) fn command() -> Command {
 
 /// Starts the node of a data directory, with its log beside that. Dropping the result kills it.
 pub(crate) fn start_node(dir: &Path) -> Group {
+    // No load balancer has to notice that it stops.
+    let file = dir.join("node.toml");
+    let settings = std::fs::read_to_string(&file).unwrap();
+    std::fs::write(file, settings.replace("drain = \"5s\"", "drain = \"0s\"")).unwrap();
     let mut command = command();
     command.args(["run", "--dir"]).arg(dir);
     Group::start(command, &dir.with_extension("log"), process::Output::Log).unwrap()

@@ -58,6 +58,7 @@ impl Nodes {
             programs: BTreeMap::new(),
         };
         nodes.command(1, &with_own(&["init"], 1), None).await?;
+        nodes.disable_drain(1)?;
         nodes.cluster.add(nodes.info(1)?).await?;
         for _ in 1..count {
             nodes.add("voter").await?;
@@ -147,7 +148,15 @@ impl Nodes {
         let token = command_line::field(&self.command(by, &create, None).await?, "token")?;
         let server = format!("https://{}:{PORT}", network::address(by));
         let join = with_own(&["join", "--token", "-", "--server", &server], slot);
-        self.command(slot, &join, Some(&token)).await.map(drop)
+        self.command(slot, &join, Some(&token)).await?;
+        self.disable_drain(slot)
+    }
+
+    fn disable_drain(&self, slot: u64) -> Result<(), RigError> {
+        let file = self.data(slot).join("node.toml");
+        let settings = std::fs::read_to_string(&file).map_err(RigError::io("node.toml"))?;
+        std::fs::write(file, settings.replace("drain = \"5s\"", "drain = \"0s\""))
+            .map_err(RigError::io("node.toml"))
     }
 
     /// Runs a command of the product in the network of a place, for the node there.

@@ -343,7 +343,7 @@ async fn init(dir: &Path, first_port: u16, host: Option<&str>) -> Result<String,
 }
 
 /// Makes a node trust `X-Forwarded-For` from loopback, where the tests' load balancer runs. Also sets the most verbose
-/// log level, since the tests search the log for secrets.
+/// log level, since the tests search the log for secrets, and lets the node stop at once.
 fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
     let file = node_dir(dir, id).join("node.toml");
     let what = file.display().to_string();
@@ -356,7 +356,7 @@ fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
             answer: "not the settings of a new node".to_owned(),
         });
     }
-    std::fs::write(&file, telling).map_err(RigError::io(&what))
+    std::fs::write(&file, telling.replace("drain = \"5s\"", "drain = \"0s\"")).map_err(RigError::io(&what))
 }
 
 /// Configures the domain connection, a policy for everyone in `OU=People`, and the administrator and helpdesk groups.

@@ -97,6 +97,7 @@ impl NodeFleet {
                 config.demo_directory = Some(directory.clone());
                 // All nodes are on one host and a user is waiting, so a new voter need not prove itself first.
                 config.voters.stabilisation = Duration::ZERO;
+                config.drain = Duration::ZERO;
                 config
             };
             let log = dir.join(format!("node-{number}.log"));

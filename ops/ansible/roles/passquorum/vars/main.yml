@@ -29,7 +29,6 @@ passquorum_base_settings:
   site:
     address: "{{ passquorum_site_address }}"
     url: "{{ passquorum_site_url }}"
-    drain: 5s
 
 # From this many entries on, `passquorum status` calls a node "behind".
 passquorum_lag_threshold: 100
