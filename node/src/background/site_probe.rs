@@ -22,6 +22,7 @@ use passquorum_domain::types::utc;
 use rustls_pki_types::ServerName;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use std::error::Error;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{MissedTickBehavior, interval, timeout};
@@ -130,8 +131,7 @@ fn finding(url: &str, failure: &SiteFailure) -> Finding {
 async fn request(url: &str) -> Result<Timestamp, SiteFailure> {
     let url: SiteUrl = url.parse().map_err(unreachable)?;
     let presented = PresentedChain::default();
-    let exchange = timeout(TIMEOUT, contain_async(fetch_live(&url, Arc::clone(&presented)))).await;
-    exchange.map_err(|_| unreachable("it does not answer in time"))?.map_err(unreachable)??;
+    check_answer(&url, Arc::clone(&presented)).await.map_err(unreachable)?;
     let certificate = presented.get().and_then(|chain| chain.first()).map_or(&[][..], Vec::as_slice);
     let validity =
         validity_of(&certificate.into()).ok_or_else(|| unreachable("its certificate cannot be read"))?;
@@ -147,22 +147,28 @@ async fn request(url: &str) -> Result<Timestamp, SiteFailure> {
     }
 }
 
-async fn fetch_live(url: &SiteUrl, presented: PresentedChain) -> Result<(), SiteFailure> {
-    let name = ServerName::try_from(url.host()).map_err(unreachable)?;
-    let tls = TlsConnector::from(unverified_config(presented).map_err(unreachable)?);
-    let stream = client::dial_any(url.authority()).await.map_err(unreachable)?;
-    let stream = tls.connect(name, stream).await.map_err(unreachable)?;
+/// Whether a node answers at the URL, with whatever certificate.
+pub(crate) async fn check_answer(url: &SiteUrl, presented: PresentedChain) -> Result<(), String> {
+    let exchange = timeout(TIMEOUT, contain_async(fetch_live(url, presented))).await;
+    let result = exchange.map_err(|_| "it does not answer in time")?.map_err(|error| error.to_string())?;
+    result.map_err(|error| error.to_string())
+}
+
+async fn fetch_live(url: &SiteUrl, presented: PresentedChain) -> Result<(), Box<dyn Error + Send + Sync>> {
+    let name = ServerName::try_from(url.host())?;
+    let tls = TlsConnector::from(unverified_config(presented)?);
+    let stream = client::dial_any(url.authority()).await?;
+    let stream = tls.connect(name, stream).await?;
     let request = Request::get(format!("{}/live", url.prefix()))
         .header(header::HOST, url.authority().trim_end_matches(":443"))
         .header(header::USER_AGENT, "passquorum-probe")
-        .body(Default::default())
-        .map_err(unreachable)?;
-    let response = connection::send_request(stream, request).await.map_err(unreachable)?;
+        .body(Default::default())?;
+    let response = connection::send_request(stream, request).await?;
     // A limit says only that this node has asked too often.
     if response.body() == ALIVE || response.status() == StatusCode::TOO_MANY_REQUESTS {
         return Ok(());
     }
-    Err(unreachable(format!("the answer to /live is {}, and not from a node", response.status())))
+    Err(format!("the answer to /live is {}, and not from a node", response.status()).into())
 }
 
 fn unreachable(cause: impl ToString) -> SiteFailure {

@@ -3,6 +3,7 @@
 mod access;
 mod backup;
 mod breaches;
+mod change;
 mod checks;
 mod config;
 mod connected_systems;
@@ -44,6 +45,7 @@ pub use backup::{
     BackupArgs, BackupCommand, BackupScheduleCommand, ImportArgs, KeygenArgs, OpenArgs, SealArgs, VerifyArgs,
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
+pub use change::{Clearable, ForceArgs};
 pub use checks::{DoctorArgs, StatusArgs};
 pub use config::{ApplyArgs, PlanArgs, PlanTreeArgs, RollbackArgs, SetConfigArgs, TreeArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
@@ -286,7 +288,8 @@ pub struct JoinArgs {
     /// The node.
     #[command(flatten)]
     pub node: NewNodeArgs,
-    /// The token from `passquorum token create`; `-` reads it from standard input. It is required.
+    /// Use `-`, which reads the token of `passquorum token create` from standard input: other users can see a command line.
+    /// It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
     pub token: Option<SecretString>,
     /// The site URL of a voter of the realm; can be repeated, and the next one is tried when one does not answer. Its

@@ -233,10 +233,17 @@ fn eprint_line(line: &str) {
 
 /// Prints the node's warnings about a configuration that it has applied but that may be a mistake.
 fn print_warnings(response: &Value) {
-    let warnings = response.get("warnings").and_then(Value::as_array).into_iter().flatten();
-    for warning in warnings.filter_map(Value::as_str) {
-        eprint_line(&format!("warning: {}", escape_controls(warning)));
+    for (field, label) in [("warnings", "warning"), ("failed_tests", "test failed")] {
+        let texts = response.get(field).and_then(Value::as_array).into_iter().flatten();
+        for text in texts.filter_map(Value::as_str) {
+            eprint_line(&format!("{label}: {}", escape_controls(text)));
+        }
     }
+}
+
+/// The error for an option that was left out, and has no stored value.
+fn missing_option(option: &str) -> CliError {
+    CliError::usage(format!("{option} is missing, and the realm has no value for it yet"))
 }
 
 /// Prints a line of the result on standard output.

@@ -158,6 +158,14 @@ fn each_command_is_one_that_there_is() {
 }
 
 #[test]
+fn no_example_passes_a_join_token_as_an_argument() {
+    let text = read_pages().concat().replace("--token=", "--token ");
+    let values: Vec<_> =
+        text.split("--token ").skip(1).filter_map(|rest| rest.split([' ', '`']).next()).collect();
+    assert!(!values.is_empty() && values.iter().all(|value| *value == "-"), "{values:?}");
+}
+
+#[test]
 fn each_command_of_the_released_manual_is_accepted() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/66eb5fee/manual-commands.txt");
     for line in fs::read_to_string(path).unwrap().lines() {

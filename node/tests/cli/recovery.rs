@@ -133,11 +133,15 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     let two = realm.data_dir(2);
     let warned = run(&["realm", "recover", "--dir", &two]);
     assert!(warned.code == 64 && warned.err.contains("was recovered already"), "{warned:?}");
-    refused(&run(&["node", "resume", "--dir", &two]), "not stopped by a recovery");
+    refused(&run(&["node", "resume", "--force", "--dir", &two]), "not stopped by a recovery");
     for _ in 0..2 {
         refused(&realm.run_until_exit(2), "PQ-SUPERSEDED");
     }
-    assert_eq!(done(&run(&["node", "resume", "--json", "--dir", &two]))["ignored_epoch"], recovered["epoch"]);
+    refused(&run(&["node", "resume", "--dir", &two]), "two realms would change the same accounts");
+    assert_eq!(
+        done(&run(&["node", "resume", "--force", "--json", "--dir", &two]))["ignored_epoch"],
+        recovered["epoch"]
+    );
     realm.cluster.launch(2).unwrap();
     for (dir, code) in [(&one, "old-cluster-running"), (&two, "newer-epoch-seen")] {
         until(code, || async { run(&["status", "--json", "--dir", dir]).out.contains(code).then_some(()) })

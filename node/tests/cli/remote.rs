@@ -95,7 +95,7 @@ async fn names_stand_for_ids_and_options_for_all_commands_stand_on_either_side()
     assert_fails(&run("user remove-method alice phone"), 64, "passquorum user methods");
     let domain = json("config show")["connections"][0]["id"].as_str().unwrap().to_owned();
     assert!(
-        json(&format!("access set --site helpdesk --domain {domain} --group CN=Desk,DC=demo"))["revision"]
+        json(&format!("access set --site helpdesk --domain {domain} --group CN=Desk,DC=demo --force"))["revision"]
             .is_u64()
     );
 

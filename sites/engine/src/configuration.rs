@@ -23,6 +23,7 @@ mod outdated_translations;
 pub mod plan;
 pub mod portable;
 mod registration_notices;
+pub mod replacement;
 mod role;
 pub mod safeguards;
 pub mod save_warnings;

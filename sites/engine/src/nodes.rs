@@ -59,3 +59,11 @@ pub fn switch_warnings(findings: &[Finding], target: NodeId) -> Vec<String> {
         })
         .collect()
 }
+
+/// A switch must not leave a voter that reaches the directory for one that does not.
+#[must_use]
+pub fn switch_refusal(findings: &[Finding], voter: Option<NodeId>, target: NodeId) -> Option<String> {
+    (switch_warnings(findings, voter?).is_empty() && !switch_warnings(findings, target).is_empty()).then(|| {
+        format!("node {target} cannot use a directory that the present voter uses; correct that, or switch anyway with --force")
+    })
+}

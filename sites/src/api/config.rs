@@ -5,16 +5,19 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{AbandonProfilesHeader, RawBody, ReadConsistency, base_revision, parse_if_match};
+use super::request::{
+    AbandonProfilesHeader, ForceParam, RawBody, ReadConsistency, base_revision, parse_if_match,
+};
 use axum::extract::rejection::QueryRejection;
-use axum::extract::{Query, State};
+use axum::extract::{FromRequestParts, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, ETAG};
+use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
 use passquorum_domain::config::written::{SafeDefaults, write_config};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::ports::ProposeError;
+use passquorum_domain::ports::{ProposeError, RemovalMode};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::token::ApiScope;
@@ -22,11 +25,38 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditError, PasswordOrigin};
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
+use passquorum_sites_engine::configuration::replacement::{self, TestedSave};
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+const REPLACEMENT_REFUSAL: &str = "nothing was changed, because the present settings work and the new ones fail their test; to save \
+    them anyway, add --force, or ?force=true in the API";
+
+/// What to do with a valid edit. A request chooses the last with `?force=true`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SaveMode {
+    DryRun,
+    Tested,
+    Untested,
+}
+
+impl SaveMode {
+    pub(super) fn unless_dry_run(self, dry_run: bool) -> Self {
+        if dry_run { Self::DryRun } else { self }
+    }
+}
+
+impl<S: Send + Sync> FromRequestParts<S> for SaveMode {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
+        let ForceParam(mode) = ForceParam::from_request_parts(parts, state).await?;
+        Ok(if mode == RemovalMode::Forced { Self::Untested } else { Self::Tested })
+    }
+}
 
 /// `GET /api/v1/config`.
 pub(super) async fn get_config(
@@ -52,6 +82,7 @@ pub(super) async fn replace_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -66,7 +97,7 @@ pub(super) async fn replace_config(
         problems: problems.unwrap_or_default(),
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
-    commit_edit(&ports, caller.actor, edit).await
+    submit_edit(&ports, caller.actor, edit, "", mode).await
 }
 
 #[derive(Deserialize)]
@@ -86,6 +117,7 @@ pub(super) async fn submit_change(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
+    mode: SaveMode,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let ConfigChangeRequest { base, mut change, comment, dry_run } = body.json()?;
@@ -97,7 +129,7 @@ pub(super) async fn submit_change(
         problems: problems.unwrap_or_default(),
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
-    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), dry_run).await
+    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), mode.unless_dry_run(dry_run)).await
 }
 
 #[derive(Deserialize)]
@@ -107,6 +139,8 @@ pub(super) struct PatchQuery {
     comment: Option<ChangeComment>,
     #[serde(default)]
     dry_run: bool,
+    #[serde(default)]
+    force: bool,
 }
 
 /// `PATCH /api/v1/config`: changes only what a merge patch names.
@@ -118,8 +152,9 @@ pub(super) async fn patch_config(
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let Query(PatchQuery { comment, dry_run }) = query
-        .map_err(|_| ApiError::bad_input("query", "use dry_run=true, a comment of one line, or nothing"))?;
+    let Query(PatchQuery { comment, dry_run, force }) = query.map_err(|_| {
+        ApiError::bad_input("query", "use dry_run=true, force=true, a comment of one line, or nothing")
+    })?;
     let patch: Value = body.json()?;
     let (current, defaults) = read_defaults(&ports).await?;
     let base = parse_if_match(&headers)?.map_or(current.revision, Revision);
@@ -140,7 +175,8 @@ pub(super) async fn patch_config(
         abandon_profiles,
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
-    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), dry_run).await
+    let mode = if force { SaveMode::Untested } else { SaveMode::Tested };
+    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), mode.unless_dry_run(dry_run)).await
 }
 
 /// The reason for a change: one line of at most [`ChangeComment::MAX_LEN`] characters.
@@ -177,7 +213,7 @@ pub(super) async fn read_defaults(
 }
 
 pub(super) async fn commit_edit(ports: &Ports, actor: Actor, edit: ConfigEdit) -> Result<Response, ApiError> {
-    submit_edit(ports, actor, edit, "", false).await
+    submit_edit(ports, actor, edit, "", SaveMode::Tested).await
 }
 
 /// Plans an edit and, unless it is a dry run, commits it with a note for the history and the audit.
@@ -186,13 +222,31 @@ pub(super) async fn submit_edit(
     actor: Actor,
     edit: ConfigEdit,
     note: &str,
-    dry_run: bool,
+    mode: SaveMode,
 ) -> Result<Response, ApiError> {
     let validated = DraftEdit::prepare(ports, edit).await?.validate(ports).await?;
-    let plan = if dry_run { validated.dry_run(ports).await? } else { validated.plan(ports).await };
-    let revision =
-        if dry_run { validated.current.revision } else { validated.commit(ports, actor, note).await? };
-    Ok(with_etag(revision, Json(ConfigChangeResponse { revision, plan })))
+    let response = match mode {
+        SaveMode::DryRun => ConfigChangeResponse {
+            revision: validated.current.revision,
+            plan: validated.dry_run(ports).await?,
+        },
+        SaveMode::Tested => match replacement::test_and_save(ports, validated, actor, note).await? {
+            TestedSave::Saved(response) => response,
+            TestedSave::Refused(problems) => {
+                return Err(ApiError {
+                    detail: REPLACEMENT_REFUSAL.to_owned(),
+                    ..ApiError::invalid_config(problems)
+                });
+            }
+        },
+        SaveMode::Untested => {
+            let plan = validated.plan(ports).await;
+            let separator = if note.is_empty() { "" } else { "; " };
+            let note = format!("{note}{separator}forced without a test");
+            ConfigChangeResponse { revision: validated.commit(ports, actor, &note).await?, plan }
+        }
+    };
+    Ok(with_etag(response.revision, Json(response)))
 }
 
 impl From<EditError> for ApiError {

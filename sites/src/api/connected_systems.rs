@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::commit_edit;
+use super::config::{SaveMode, commit_edit, submit_edit};
 use super::problem::ApiError;
 use super::request::{RawBody, base_revision};
 use axum::extract::rejection::PathRejection;
@@ -89,6 +89,7 @@ pub(super) async fn put_system(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     path: SystemNameParam,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -105,7 +106,8 @@ pub(super) async fn put_system(
     };
     let system = ConnectedSystem { name, label, user_attribute, target };
     let change = connected_systems::put(&current, system, policies.as_deref());
-    commit_edit(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::SealedHere)).await
+    submit_edit(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::SealedHere), "", mode)
+        .await
 }
 
 /// `DELETE /api/v1/connected-systems/{name}`.

@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{commit_edit, no_realm, submit_edit};
+use super::config::{SaveMode, no_realm, submit_edit};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody, base_revision};
 use axum::Extension;
@@ -85,6 +85,7 @@ pub(super) async fn put_connection(
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ConnectionId>,
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -118,7 +119,7 @@ pub(super) async fn put_connection(
         abandon_profiles,
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids))
     };
-    commit_edit(&ports, caller.actor, edit).await
+    submit_edit(&ports, caller.actor, edit, "", mode).await
 }
 
 /// A service account, in clear.
@@ -134,6 +135,7 @@ pub(super) async fn put_account(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ConnectionId>,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -151,14 +153,12 @@ pub(super) async fn put_account(
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
     // Validate first, so that an invalid name is not tried at the domain controller.
     current.with_change(change.clone()).map_err(ApiError::invalid_config)?;
-    ports.directories.test_connection(&connection).await?;
+    if mode == SaveMode::Tested {
+        ports.directories.test_connection(&connection).await?;
+    }
     let new_password_ids = BTreeSet::from([id]);
-    commit_edit(
-        &ports,
-        caller.actor,
-        ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids)),
-    )
-    .await
+    let edit = ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids));
+    submit_edit(&ports, caller.actor, edit, "", mode).await
 }
 
 /// A configuration of another realm, with its service accounts' passwords.
@@ -175,6 +175,7 @@ struct PortableConfig {
 pub(super) async fn import_portable_config(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -195,7 +196,7 @@ pub(super) async fn import_portable_config(
     let change = ConfigChange::Replace(Box::new(config));
     let origin = PasswordOrigin::Submitted(passwords.into_keys().collect());
     let edit = ConfigEdit { warnings, ..ConfigEdit::new(base, change, origin) };
-    submit_edit(&ports, caller.actor, edit, "", dry_run).await
+    submit_edit(&ports, caller.actor, edit, "", mode.unless_dry_run(dry_run)).await
 }
 
 fn seal_password(ports: &Ports, id: ConnectionId, plaintext: &ClearPassword) -> Result<Sealed, ApiError> {

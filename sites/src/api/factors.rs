@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::{commit_edit, no_realm, with_etag};
+use super::config::{SaveMode, no_realm, submit_edit, with_etag};
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency, base_revision};
 use axum::extract::State;
@@ -31,6 +31,7 @@ pub(super) async fn get_factors(
 pub(super) async fn put_factors(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -48,10 +49,6 @@ pub(super) async fn put_factors(
         return Err(ApiError::invalid_config(problems));
     }
     let change = ConfigChange::SetGeneral(GeneralSettings { factors, ..current.clone() });
-    commit_edit(
-        &ports,
-        caller.actor,
-        ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
-    )
-    .await
+    let edit = ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()));
+    submit_edit(&ports, caller.actor, edit, "", mode).await
 }

@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::{ChangeComment, no_realm, redact_for, submit_edit, with_etag};
+use super::config::{ChangeComment, SaveMode, no_realm, redact_for, submit_edit, with_etag};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody};
 use axum::extract::rejection::QueryRejection;
@@ -69,6 +69,7 @@ pub(super) async fn roll_back(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
+    mode: SaveMode,
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let RollbackRequest { base, revision, comment, dry_run } = body.json()?;
@@ -82,7 +83,7 @@ pub(super) async fn roll_back(
     let comment = ChangeComment::text(&comment);
     let separator = if comment.is_empty() { "" } else { "; " };
     let note = format!("{comment}{separator}rolled back to revision {revision}");
-    submit_edit(&ports, caller.actor, edit, &note, dry_run).await
+    submit_edit(&ports, caller.actor, edit, &note, mode.unless_dry_run(dry_run)).await
 }
 
 impl From<RestoreRevisionError> for ApiError {

@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{commit_edit, no_realm};
+use super::config::{SaveMode, no_realm, submit_edit};
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency, base_revision, commit};
 use super::types::{EmailStatusView, OutboxEntryView, OutboxResponse};
@@ -72,6 +72,7 @@ struct NewEmailLogin {
 pub(super) async fn put_settings(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
+    mode: SaveMode,
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Response, ApiError> {
@@ -113,12 +114,8 @@ pub(super) async fn put_settings(
     };
     let change =
         ConfigChange::SetGeneral(GeneralSettings { email: Some(Box::new(email)), ..current.general.clone() });
-    commit_edit(
-        &ports,
-        caller.actor,
-        ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
-    )
-    .await
+    let edit = ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()));
+    submit_edit(&ports, caller.actor, edit, "", mode).await
 }
 
 fn missing_password_error(index: usize) -> ApiError {

@@ -10,7 +10,7 @@ use axum::extract::State;
 use axum::{Extension, Json};
 use http::{HeaderMap, StatusCode};
 use passquorum_domain::ports::MembershipError;
-use passquorum_domain::ports::{Consistency, RoleChange};
+use passquorum_domain::ports::{Consistency, RemovalMode, RoleChange};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::placement::{Placement, PlacementChange, Zone};
@@ -102,7 +102,13 @@ pub(super) async fn switch_voter(
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
     ForceParam(removal): ForceParam,
 ) -> Result<(StatusCode, HeaderMap), ApiError> {
-    let warnings = warning_headers(nodes::switch_warnings(&ports.consensus.board().list(), node));
+    let findings = ports.consensus.board().list();
+    if removal == RemovalMode::Safe
+        && let Some(reason) = nodes::switch_refusal(&findings, ports.consensus.status().leader, node)
+    {
+        return Err(MembershipError::Refused(reason).into());
+    }
+    let warnings = warning_headers(nodes::switch_warnings(&findings, node));
     tracing::info!(actor = ?caller.actor, %node, ?removal, "switch to another voter");
     ports.membership.change_roles(RoleChange::SwitchTo(node), removal, caller.actor).await?;
     Ok((StatusCode::NO_CONTENT, warnings))

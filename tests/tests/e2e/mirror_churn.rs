@@ -167,7 +167,10 @@ async fn churn(realm: &mut Realm, domain: &Samba) {
     for round in 1..=kills() {
         let mut leader = leader_but(realm, None).await;
         // The change is committed when this returns, and is just being written to the directory.
-        realm.passquorum(leader, &["node", "set-url", &MOVING.to_string(), &url(round)]).await.unwrap();
+        realm
+            .passquorum(leader, &["node", "set-url", &MOVING.to_string(), &url(round), "--force"])
+            .await
+            .unwrap();
         if round % FROZEN == 0 {
             realm.cluster.pause(leader).unwrap();
             let next = leader_but(realm, Some(leader)).await;

@@ -146,7 +146,7 @@ async fn set_connection_with(world: &World, option: &str, value: &str) {
     let url = server.url();
     let ca = server.ca_file();
     let mut args = vec!["connection", "set", "--domain", "CORP", "--server", &url, option, value];
-    args.extend(["--base", ldap::BASE, "--account", ldap::SERVICE_ACCOUNT]);
+    args.extend(["--base", ldap::BASE, "--account", ldap::SERVICE_ACCOUNT, "--force"]);
     if option != "--authorities" {
         args.extend(["--authorities", ca.to_str().unwrap()]);
     }

@@ -76,7 +76,7 @@ pub(crate) async fn watch_two_servers(dir: PathBuf) {
     let (url, dmz_url) =
         (format!("https://127.0.0.1:{port}/pwreset"), format!("https://127.0.0.1:{}", port + 2));
     world.lead(1).await;
-    for line in ["remove 3", "set-role 2 site-learner", &format!("set-url 4 {dmz_url}")] {
+    for line in ["remove 3", "set-role 2 site-learner", &format!("set-url 4 {dmz_url} --force")] {
         world.run(1, &["node"].into_iter().chain(line.split(' ')).collect::<Vec<_>>(), "").await;
     }
     for (node, site) in [1, 2].into_iter().zip(&sites) {
@@ -84,7 +84,7 @@ pub(crate) async fn watch_two_servers(dir: PathBuf) {
         world.edit_settings(node, site, &url);
         world.edit_settings(node, "trusted_proxies = []", "trusted_proxies = [\"127.0.0.1\"]");
         world.cluster.restart(node).await.unwrap();
-        let command = ["node", "set-url", &node.to_string(), &url];
+        let command = ["node", "set-url", &node.to_string(), &url, "--force"];
         eventually("the URL is changed", || world.try_run(1, &command, "")).await;
     }
     world.run(1, &["node", "set-standby", "2"], "").await;

@@ -95,7 +95,7 @@ async fn answer_http(mut stream: TcpStream, status: u16) -> io::Result<()> {
 
 async fn set_mail_server(world: &World, security: &str) {
     let server = serve(answer_smtp).await;
-    let line = format!("mail set --sender it@demo.example --server {server} --security {security}");
+    let line = format!("mail set --sender it@demo.example --server {server} --security {security} --force");
     world.run(1, &line.split(' ').collect::<Vec<_>>(), "").await;
 }
 

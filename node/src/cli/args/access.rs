@@ -1,6 +1,6 @@
 //! `access`: which groups may use the Admin and Helpdesk sites.
 
-use super::OutputArgs;
+use super::{ForceArgs, OutputArgs};
 use clap::{Args, Subcommand};
 
 /// `access`.
@@ -27,7 +27,7 @@ pub struct AccessArgs {
     /// The alias of the domain connection.
     #[arg(long = "domain")]
     pub alias: String,
-    /// A group whose members may use the site; can be repeated.
+    /// A group whose members may use the site; can be repeated; '' for none.
     #[arg(long = "group", value_name = "DN", required = true)]
     pub groups: Vec<String>,
     /// What the members may do on the Admin site. Groups with another role are not changed.
@@ -36,6 +36,8 @@ pub struct AccessArgs {
     /// The name of a policy that the members may edit; can be repeated.
     #[arg(long = "policy", value_name = "NAME", required_if_eq("role", "policy-administrator"))]
     pub policies: Vec<String>,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// A site that not everyone may use.

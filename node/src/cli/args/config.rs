@@ -1,6 +1,6 @@
 //! The options of the commands that plan a change of the configuration.
 
-use super::OutputArgs;
+use super::{ForceArgs, OutputArgs};
 use clap::Args;
 use std::path::PathBuf;
 
@@ -13,6 +13,8 @@ pub struct PlanArgs {
     /// Fail and save nothing if the plan has a warning or a failed test.
     #[arg(long)]
     pub fail_on_warning: bool,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// A tree, which node to ask, and the form of the answer.
@@ -56,6 +58,8 @@ pub struct ApplyArgs {
     /// Give the current revision.
     #[arg(long, value_name = "REVISION")]
     pub force_revision: Option<u64>,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// `config set`.

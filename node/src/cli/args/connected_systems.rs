@@ -1,6 +1,6 @@
 //! The grammar of `password connected-system`.
 
-use super::{ObjectArgs, OutputArgs};
+use super::{Clearable, ForceArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::webhook::WebhookUrl;
@@ -37,13 +37,13 @@ pub struct SetSystemArgs {
     /// Which system.
     #[command(flatten)]
     pub system: SystemArgs,
-    /// The display name that users see.
+    /// The display name that users see [default: no change]
     #[arg(long)]
-    pub label: String,
-    /// The connection to the directory, from `connection set`.
-    #[arg(long = "domain", value_name = "ALIAS", required_unless_present = "scim_url", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
+    pub label: Option<String>,
+    /// The connection to the directory, from `connection set` [default: no change]
+    #[arg(long = "domain", value_name = "ALIAS", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
     pub connection: Option<String>,
-    /// The base URL of the SCIM service, without /Users.
+    /// The base URL of the SCIM service, without /Users [default: no change]
     #[arg(long, value_name = "URL")]
     #[arg(value_parser = |text: &str| WebhookUrl::try_from(text.to_owned()))]
     pub scim_url: Option<WebhookUrl>,
@@ -51,10 +51,10 @@ pub struct SetSystemArgs {
     /// this URL, else standard input]
     #[arg(long, value_name = "FILE")]
     pub token_file: Option<PathBuf>,
-    /// A PEM file with the CA certificates that may sign the service's certificate [default: no change; for a new system,
-    /// those that the operating system trusts]
+    /// A PEM file with the CA certificates that may sign the service's certificate; '' for those that the operating system
+    /// trusts [default: no change]
     #[arg(long, value_name = "FILE")]
-    pub authorities: Option<PathBuf>,
+    pub authorities: Option<Clearable<PathBuf>>,
     /// The source attribute for matching a user to their account in this system: account-name, principal-name, mail,
     /// employee-id or employee-number [default: no change; for a new system, account-name]
     #[arg(long, value_name = "ATTRIBUTE")]
@@ -71,6 +71,8 @@ pub struct SetSystemArgs {
     /// change]
     #[arg(long = "policy", value_name = "POLICY")]
     pub policies: Vec<String>,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// `password connected-system check`.

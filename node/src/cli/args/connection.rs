@@ -1,6 +1,6 @@
 //! The grammar of `connection`.
 
-use super::{ObjectArgs, OutputArgs};
+use super::{ForceArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::DirectoryKind;
 use std::path::PathBuf;
@@ -12,8 +12,8 @@ pub enum ConnectionCommand {
     List(OutputArgs),
     /// Show the settings of one connection.
     Show(ObjectArgs),
-    /// Add a domain connection, or change the one with this alias. The service account's password is read from standard
-    /// input.
+    /// Add a domain connection, or change the one with this alias. Settings that are not given stay. The service
+    /// account's password is read from standard input; an empty line keeps it for the same servers and CAs.
     Set(Box<ConnectionArgs>),
 }
 
@@ -39,18 +39,18 @@ pub struct ConnectionArgs {
     pub passwords_only: Option<bool>,
     /// A server: `ldaps://HOST[:PORT]`, or `ldap://HOST[:PORT]` for StartTLS. With Active Directory also `dns://DOMAIN[/SITE]`
     /// for all controllers that DNS lists; `client` for the one that the user's computer uses; `default` for all that DNS lists
-    /// for the domain of --base. Can be repeated; the first one is preferred.
-    #[arg(long = "server", required = true)]
+    /// for the domain of --base. Can be repeated; the first one is preferred [default: no change]
+    #[arg(long = "server")]
     pub servers: Vec<String>,
-    /// The search base (base DN) for users, such as DC=corp,DC=example.
+    /// The search base (base DN) for users, such as DC=corp,DC=example [default: no change]
     #[arg(long)]
-    pub base: String,
-    /// A PEM file with the CA certificates that may sign the controllers' certificates.
+    pub base: Option<String>,
+    /// A PEM file with the CA certificates that may sign the controllers' certificates [default: no change]
     #[arg(long, value_name = "FILE")]
-    pub authorities: PathBuf,
-    /// The service account: DN, UPN or DOMAIN\name.
+    pub authorities: Option<PathBuf>,
+    /// The service account: DN, UPN or DOMAIN\name [default: no change]
     #[arg(long = "account")]
-    pub bind_name: String,
+    pub bind_name: Option<String>,
     /// Replicate changes to user accounts at once to the domain controllers of this AD site; can be repeated; '' for
     /// none [default: no change]
     #[arg(long = "push-site", value_name = "SITE")]
@@ -79,4 +79,6 @@ pub struct ConnectionArgs {
     /// Stop reading the former attribute although it still stores profiles: those users have to register again.
     #[arg(long)]
     pub abandon_former_profiles: bool,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }

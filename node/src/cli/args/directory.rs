@@ -1,6 +1,6 @@
 //! The grammar of `directory`.
 
-use super::OutputArgs;
+use super::{ForceArgs, OutputArgs};
 use clap::{Args, Subcommand, ValueEnum};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use std::path::PathBuf;
@@ -207,4 +207,6 @@ pub struct AccountArgs {
     /// The service account: DN, UPN or DOMAIN\name [default: the current one]
     #[arg(long = "account")]
     pub bind_name: Option<String>,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }

@@ -1,6 +1,6 @@
 //! The grammar of `factor`.
 
-use super::{ObjectArgs, OutputArgs};
+use super::{ForceArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
@@ -34,4 +34,6 @@ pub struct SetSecretArgs {
     /// A file with the secret in its first line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub secret_file: PathBuf,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }

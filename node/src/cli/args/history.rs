@@ -1,6 +1,6 @@
 //! The grammar of `history`.
 
-use super::OutputArgs;
+use super::{Clearable, OutputArgs};
 use crate::config::HostPort;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
@@ -54,19 +54,19 @@ pub struct MoveHistoryArgs {
     /// Stop using PostgreSQL, and keep the history only on the nodes.
     #[arg(long, conflicts_with = "to")]
     pub embedded: bool,
-    /// The database. It must exist.
-    #[arg(long, value_name = "NAME", default_value = "passquorum")]
-    pub database: String,
-    /// The database user, who must be allowed to create tables.
-    #[arg(long, value_name = "NAME", default_value = "passquorum")]
-    pub user: String,
+    /// The database. It must exist [default: the present one, else passquorum]
+    #[arg(long, value_name = "NAME")]
+    pub database: Option<String>,
+    /// The database user, who must be allowed to create tables [default: the present one, else passquorum]
+    #[arg(long, value_name = "NAME")]
+    pub user: Option<String>,
     /// A file with the user's password in its first line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub password_file: PathBuf,
-    /// The CA certificates that may sign the server's certificate. Without it, those of each node's host.
+    /// The CA certificates that may sign the server's certificate; '' for those of each node's host [default: no change]
     #[arg(long, value_name = "FILE")]
-    pub authorities: Option<PathBuf>,
-    /// Connect without TLS. Only a loopback address allows it.
+    pub authorities: Option<Clearable<PathBuf>>,
+    /// Connect without TLS. Only a loopback address allows it. The same server keeps this until you give --authorities.
     #[arg(long, conflicts_with = "authorities")]
     pub clear_text: bool,
     /// Continue without the entries that only the current database has, for example because it is lost.

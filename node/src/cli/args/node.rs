@@ -1,6 +1,6 @@
 //! The grammar of `node`.
 
-use super::{ObjectArgs, OutputArgs, RejoinArgs, parse_role};
+use super::{ForceArgs, ObjectArgs, OutputArgs, RejoinArgs, parse_role};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
@@ -47,7 +47,13 @@ pub enum NodeCommand {
     Renew(OutputArgs),
     /// Let this stopped node start again after a mistaken `realm recover` or `backup restore` elsewhere (PQ-SUPERSEDED). Stop the
     /// recovered nodes first.
-    Resume(OutputArgs),
+    Resume {
+        #[command(flatten)]
+        output: OutputArgs,
+        /// Go on although a node of the recovered realm answers.
+        #[arg(long)]
+        force: bool,
+    },
 }
 
 /// One node.
@@ -83,7 +89,8 @@ pub struct SwitchArgs {
     /// The next voter's name or id.
     #[arg(long)]
     pub to: String,
-    /// Switch although a third node is down or behind. That node may then need `node rejoin --force`.
+    /// Switch although the next voter cannot use a directory, or a third node is down or behind. That node may then need
+    /// `node rejoin --force`.
     #[arg(long)]
     pub force: bool,
 }
@@ -96,6 +103,8 @@ pub struct SetUrlArgs {
     pub of: NodeArgs,
     /// The new URL, such as https://pw.example.com.
     pub url: SiteUrl,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// `node remove`.
@@ -119,6 +128,8 @@ pub struct MoveArgs {
     /// The new address.
     #[arg(value_name = "HOST:PORT")]
     pub cluster_address: HostPort,
+    #[command(flatten)]
+    pub force: ForceArgs,
 }
 
 /// `node replace`.

@@ -11,7 +11,8 @@ pub struct RejoinArgs {
     /// Which node, and the form of the answer. It must be stopped.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The token from `passquorum token create` or `passquorum node replace`; `-` reads it from standard input. It is required.
+    /// Use `-`, which reads the token of `passquorum token create` or `passquorum node replace` from standard input: other
+    /// users can see a command line. It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
     pub token: Option<SecretString>,
     /// The site URL of a voter of the realm. Its certificate is checked against the token before anything is sent.

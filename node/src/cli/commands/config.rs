@@ -93,8 +93,9 @@ async fn set(
         .unwrap_or_default();
     let comment: String =
         form_urlencoded::byte_serialize(comment.as_deref().unwrap_or_default().as_bytes()).collect();
+    let force = if plan.force.force { "&force=true" } else { "" };
     let send = async |dry_run: bool| {
-        let path = format!("/api/v1/config?dry_run={dry_run}&comment={comment}");
+        let path = format!("/api/v1/config?dry_run={dry_run}&comment={comment}{force}");
         client.send(Method::PATCH, &path, &[(header::IF_MATCH, &revision)], patch.clone()).await
     };
     if plan.needs_dry_run()
@@ -128,8 +129,8 @@ async fn import(
             return Ok(exit);
         }
     }
-    let response = client
-        .send(Method::PUT, "/api/v1/config", &[(header::IF_MATCH, &condition)], text.into_bytes())
-        .await?;
+    let path = format!("/api/v1/config{}", plan_args.force.query());
+    let response =
+        client.send(Method::PUT, &path, &[(header::IF_MATCH, &condition)], text.into_bytes()).await?;
     plan::print_saved(&serde_json::from_slice(response.body())?, "", output.json)
 }

@@ -3,8 +3,8 @@
 
 use super::objects::ObjectKind;
 use super::{
-    CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_response, print_warnings,
-    secret_input,
+    CliError, CliExitCode, data_dir, escape_controls, input_file, missing_option, print_line, print_response,
+    print_warnings, secret_input,
 };
 use crate::cli::args::{CheckSystemArgs, ConnectedSystemCommand, OutputArgs, SetSystemArgs, SystemArgs};
 use crate::cli::client::LocalClient;
@@ -26,7 +26,7 @@ pub(super) async fn run(command: ConnectedSystemCommand) -> Result<CliExitCode, 
         ConnectedSystemCommand::Set(args) => set(&args).await?,
         ConnectedSystemCommand::Remove(args) => {
             let (client, config) = fetch_config(&args.output).await?;
-            send_change(&client, &config, Method::DELETE, &args, Vec::new()).await?;
+            send_change(&client, &config, Method::DELETE, &args, "", Vec::new()).await?;
         }
         ConnectedSystemCommand::List(output) => list(&output).await?,
         ConnectedSystemCommand::Check(args) => return check(&args).await,
@@ -49,11 +49,12 @@ async fn send_change(
     config: &RealmConfig,
     method: Method,
     system: &SystemArgs,
+    query: &str,
     body: Vec<u8>,
 ) -> Result<(), CliError> {
     let revision = format!("\"{}\"", config.revision);
-    let response =
-        client.send(method, &api_path(system), &[(header::IF_MATCH, revision.as_str())], body).await?;
+    let path = api_path(system) + query;
+    let response = client.send(method, &path, &[(header::IF_MATCH, revision.as_str())], body).await?;
     print_response(&system.output, serde_json::from_slice(response.body())?, |response: Value| {
         print_warnings(&response);
         let revision = response.get("revision").unwrap_or(&Value::Null);
@@ -70,12 +71,17 @@ async fn set(args: &SetSystemArgs) -> Result<(), CliError> {
     let policies = option_values(&args.policies)
         .map(|names| names.map(|name| super::find_policy(&config, name).map(|policy| policy.id)).collect());
     let policies: Option<Vec<_>> = policies.transpose()?;
-    let target = match &args.scim_url {
-        Some(url) => scim_target(args, url, &config, stored.and_then(ConnectedSystem::scim))?,
+    let label = args.label.as_ref().or(stored.map(|stored| &stored.label));
+    let label = label.ok_or_else(|| missing_option("--label"))?;
+    let stored_scim = stored.and_then(ConnectedSystem::scim).filter(|_| args.connection.is_none());
+    let target = match args.scim_url.as_ref().or(stored_scim.map(|scim| &scim.url)) {
+        Some(url) => scim_target(args, url, &config, stored_scim)?,
         None => ldap_target(args, &config, stored)?,
     };
-    let body = json!({ "label": args.label, "user_attribute": user_attribute, "target": target, "policies": policies });
-    send_change(&client, &config, Method::PUT, &args.system, serde_json::to_vec(&body)?).await
+    let body =
+        json!({ "label": label, "user_attribute": user_attribute, "target": target, "policies": policies });
+    send_change(&client, &config, Method::PUT, &args.system, args.force.query(), serde_json::to_vec(&body)?)
+        .await
 }
 
 /// The value of an option, or else the stored one, or else the default.
@@ -110,9 +116,17 @@ fn ldap_target(
         Some(SystemTarget::Ldap(ldap)) => Some(ldap),
         Some(SystemTarget::Scim(_)) | None => None,
     };
-    let alias = args.connection.as_deref().unwrap_or_default();
+    let connection = match &args.connection {
+        Some(alias) => super::find_connection(config, alias)?.id,
+        None => stored.ok_or_else(|| missing_option("--domain or --scim-url"))?.connection,
+    };
+    if args.token_file.is_some() || args.authorities.is_some() {
+        return Err(CliError::usage(
+            "--token-file and --authorities apply to a SCIM service only; leave them out",
+        ));
+    }
     Ok(json!(SystemTarget::Ldap(LdapTarget {
-        connection: super::find_connection(config, alias)?.id,
+        connection,
         attribute: option_or_stored(
             "--attribute",
             args.attribute.as_deref(),
@@ -128,7 +142,7 @@ fn scim_target(
     config: &RealmConfig,
     stored: Option<&ScimTarget>,
 ) -> Result<Value, CliError> {
-    let authorities = args.authorities.as_deref().map(input_file::read_ca_certificates).transpose()?;
+    let authorities = input_file::read_ca_option(args.authorities.as_ref())?;
     let scim = ScimTarget {
         url: url.clone(),
         token: placeholder(),

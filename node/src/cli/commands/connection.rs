@@ -3,7 +3,10 @@
 
 mod lookup;
 
-use super::{CliError, data_dir, doctor, eprint_line, first_steps, input_file, print_line, secret_input};
+use super::{
+    CliError, data_dir, doctor, eprint_line, first_steps, input_file, missing_option, print_line,
+    secret_input,
+};
 use crate::cli::args::ConnectionArgs;
 use crate::cli::client::LocalClient;
 use crate::config::file;
@@ -11,7 +14,7 @@ use crate::host::env::SystemEntropy;
 use crate::realm::controller_check::ROUTE_PATH;
 use http::{HeaderName, Method, header};
 use passquorum_ad_sync::{DnsResolver, discovery};
-use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
+use passquorum_domain::config::{DomainConnection, INVALID_BASE_MESSAGE, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::{
     AdSite, ControllerAddress, DirectoryKind, DistinguishedName, SearchFilter, ServerEntry,
 };
@@ -23,37 +26,48 @@ use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
 pub(super) async fn run(args: ConnectionArgs) -> Result<(), CliError> {
-    let ca_pem = input_file::read_ca_certificates(&args.authorities)?;
+    let ca_pem = args.authorities.as_deref().map(input_file::read_ca_certificates).transpose()?;
     validate_args(&args)?;
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
-    // The operator learns of a missing node before typing a password.
-    client.send(Method::GET, "/live", &[], Vec::new()).await?;
-    let password = read_password()?;
-    let current: Value = client.get("/api/v1/config").await?;
-    let revision = format!("\"{}\"", current.get("revision").and_then(Value::as_u64).unwrap_or_default());
-    let config: RealmConfig = serde_json::from_value(current)?;
+    // The operator learns of a missing node or option before typing a password.
+    let config: RealmConfig = client.get("/api/v1/config").await?;
     let (id, mut args) = lookup::resolve_connection(args, &config, || random_uuid(&SystemEntropy));
+    let stored = config.connection(ConnectionId(id)).and_then(DomainConnection::ldaps);
+    let endpoint = RequiredSettings::complete(&args, ca_pem, stored)?;
+    let password = if args.bind_name.is_some() {
+        Some(read_password()?)
+    } else {
+        secret_input::read_optional_line(
+            "The service account's password (it is not shown), or only Enter to keep it:",
+        )?
+    };
     if args.kind.is_none() && config.connection(ConnectionId(id)).is_none() {
         args.kind = choose_kind(discover_kind(&args).await)?;
     }
-    let body = Zeroizing::new(request_body(&args, &ca_pem, password.expose_secret()).to_string());
-    let path = format!("/api/v1/connections/{id}");
+    let password = password.as_ref().map(|password| password.expose_secret());
+    let body = Zeroizing::new(request_body(&args, &endpoint, password).to_string());
+    let path = format!("/api/v1/connections/{id}{}", args.force.query());
+    let revision = format!("\"{}\"", config.revision);
     let mut headers = vec![(header::IF_MATCH, revision.as_str())];
     if args.abandon_former_profiles {
         headers.push((HeaderName::from_static("passquorum-abandon-former-profiles"), "yes"));
     }
     let response = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
-    let response: Value = serde_json::from_slice(response.body())?;
+    let mut response: Value = serde_json::from_slice(response.body())?;
+    if !args.output.json {
+        // The checks below name each controller.
+        response.get_mut("failed_tests").map(Value::take);
+    }
     super::print_warnings(&response);
     let revision = response.get("revision").unwrap_or(&Value::Null);
     if args.output.json {
         return print_line(&json!({ "connection": id, "revision": revision }).to_string());
     }
     print_line(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
-    // The connection stays as it is set: its controllers may be reachable later.
+    // A connection that replaces no working one is saved although it fails: its controllers may be reachable later.
     let mut checks = doctor::directory::check_connection(&client, ConnectionId(id), &args.alias).await;
     if doctor::directory::are_all_ok(&checks) {
-        checks.extend(doctor::directory::check_writable(&client, ConnectionId(id), &args.base).await);
+        checks.extend(doctor::directory::check_writable(&client, ConnectionId(id), &endpoint.base).await);
     }
     for check in checks {
         eprint_line(&check.to_text());
@@ -61,6 +75,35 @@ pub(super) async fn run(args: ConnectionArgs) -> Result<(), CliError> {
     warn_of_password_expiry(&client, ConnectionId(id)).await;
     first_steps::print_next_step(&client).await;
     Ok(())
+}
+
+/// What every request must have.
+#[derive(Default)]
+struct RequiredSettings {
+    servers: Vec<String>,
+    base: String,
+    authorities: String,
+    bind_name: String,
+}
+
+impl RequiredSettings {
+    fn complete(
+        args: &ConnectionArgs,
+        ca_pem: Option<String>,
+        stored: Option<&LdapsSettings>,
+    ) -> Result<Self, CliError> {
+        let stored = |option| stored.ok_or_else(|| missing_option(option));
+        let or_stored = |given: Option<String>, option, read: fn(&LdapsSettings) -> String| {
+            given.map_or_else(|| stored(option).map(read), Ok)
+        };
+        Ok(Self {
+            servers: if args.servers.is_empty() { &stored("--server")?.servers } else { &args.servers }
+                .clone(),
+            base: or_stored(args.base.clone(), "--base", |stored| stored.base.to_string())?,
+            authorities: or_stored(ca_pem, "--authorities", |stored| stored.authorities.clone())?,
+            bind_name: or_stored(args.bind_name.clone(), "--account", |stored| stored.bind_name.clone())?,
+        })
+    }
 }
 
 pub(super) async fn warn_of_password_expiry(client: &LocalClient, id: ConnectionId) {
@@ -73,12 +116,14 @@ pub(super) async fn warn_of_password_expiry(client: &LocalClient, id: Connection
 /// Checks the options before it asks for a password, so that errors name the option. The node checks the rest, and
 /// accepts values that are already stored.
 fn validate_args(args: &ConnectionArgs) -> Result<(), CliError> {
-    let base = DistinguishedName::parse(&args.base).ok().filter(|base| base.syntax_error().is_none());
-    let base = base.ok_or_else(|| CliError::usage(format!("--base: {INVALID_BASE_MESSAGE}")))?;
-    for server in &args.servers {
-        ServerEntry::parse_with_base(server, &base).map_err(|error| {
-            CliError::usage(format!("--server {}: {error}", super::escape_controls(server)))
-        })?;
+    if let Some(base) = &args.base {
+        let base = DistinguishedName::parse(base).ok().filter(|base| base.syntax_error().is_none());
+        let base = base.ok_or_else(|| CliError::usage(format!("--base: {INVALID_BASE_MESSAGE}")))?;
+        for server in &args.servers {
+            ServerEntry::parse_with_base(server, &base).map_err(|error| {
+                CliError::usage(format!("--server {}: {error}", super::escape_controls(server)))
+            })?;
+        }
     }
     for group in args.protected_groups.iter().filter(|group| !group.is_empty()) {
         DistinguishedName::parse(group).map_err(|_| {
@@ -140,8 +185,9 @@ fn choose_kind(
     }
 }
 
-fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
-    let ConnectionArgs { alias, servers, base, bind_name, profile_attribute, .. } = args;
+fn request_body(args: &ConnectionArgs, required: &RequiredSettings, password: Option<&str>) -> Value {
+    let ConnectionArgs { alias, profile_attribute, .. } = args;
+    let RequiredSettings { servers, base, authorities, bind_name } = required;
     let former = &args.former_profile_attribute;
     let sites: Vec<_> = args.push_sites.iter().filter(|site| !site.is_empty()).collect();
     // Without the option, the sites stay as they are.
@@ -151,7 +197,7 @@ fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
     let ldaps = json!({
         "servers": servers,
         "base": base,
-        "authorities": ca_pem,
+        "authorities": authorities,
         "bind_name": bind_name,
         "bind_password": password,
         "push_sites": sites,

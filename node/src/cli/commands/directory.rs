@@ -83,7 +83,7 @@ fn server_delegation(args: &DelegateArgs) -> Result<ServerDelegation, String> {
 }
 
 async fn set_account(args: AccountArgs) -> Result<(), CliError> {
-    let AccountArgs { output, alias, bind_name } = args;
+    let AccountArgs { output, alias, bind_name, force } = args;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = find_connection(&config, &alias)?;
@@ -94,7 +94,7 @@ async fn set_account(args: AccountArgs) -> Result<(), CliError> {
     let password = read_password()?;
     let body = json!({ "bind_name": bind_name, "bind_password": password.expose_secret() });
     let body = Zeroizing::new(body.to_string());
-    let path = format!("/api/v1/connections/{}/account", connection.id);
+    let path = format!("/api/v1/connections/{}/account{}", connection.id, force.query());
     let revision = format!("\"{}\"", config.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
     let response = client.send(Method::PUT, &path, &headers, body.as_bytes().to_vec()).await?;
@@ -104,8 +104,10 @@ async fn set_account(args: AccountArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&json!({ "connection": connection.id, "revision": revision }).to_string());
     }
+    let result =
+        if force.force { "this account was not tested" } else { "a domain controller accepted this account" };
     print_line(&format!(
-        "{alias} now signs in as {}; a domain controller accepted this account. The configuration is at revision {revision}",
+        "{alias} now signs in as {}; {result}. The configuration is at revision {revision}",
         super::escape_controls(&bind_name)
     ))
 }

@@ -130,7 +130,8 @@ async fn set_secret(args: &SetSecretArgs) -> Result<(), CliError> {
     let body = serde_json::to_vec(&with_one_secret(&settings, &path, secret.expose_secret()))?;
     let revision = format!("\"{}\"", config.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let response = client.send(Method::PUT, "/api/v1/factors", &headers, body).await?;
+    let path = format!("/api/v1/factors{}", args.force.query());
+    let response = client.send(Method::PUT, &path, &headers, body).await?;
     let response: Value = serde_json::from_slice(response.body())?;
     if args.output.json {
         return print_line(&response.to_string());

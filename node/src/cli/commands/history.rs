@@ -1,18 +1,19 @@
 //! `history`: the stores that keep audit records beyond the window.
 
-use super::{CliError, confirm, data_dir, eprint_line, format_date, print_response, secret_input};
+use super::{
+    CliError, confirm, data_dir, eprint_line, format_date, input_file, print_response, secret_input,
+};
 use crate::cli::args::{HistoryCommand, MoveHistoryArgs, OutputArgs};
 use crate::cli::client::LocalClient;
-use crate::host::bounded_file;
+use crate::config::HostPort;
+use passquorum_domain::config::{HistoryDatabase, RealmConfig};
 use passquorum_domain::ports::history_admin::{
     ChainFinding, ChainFindingKind, HistoryStatus, MoveStep, StoreExtent, StoreStatus, StoreVerification,
 };
 use passquorum_sites::api::types::VerifyHistoryResponse;
-use passquorum_text::CertificateFile;
 use secrecy::ExposeSecret as _;
-use serde::Deserialize as _;
+use serde::{Deserialize as _, Serialize};
 use serde_json::{Value, json};
-use std::path::Path;
 
 const HISTORY_PATH: &str = "/api/v1/history";
 
@@ -117,27 +118,49 @@ async fn verify(output: &OutputArgs) -> Result<(), CliError> {
     is_intact.ok_or_else(faulty)
 }
 
-fn read_ca_certificates(file: &Path) -> Result<String, CliError> {
-    let usage_error = |reason: String| CliError::usage(format!("--authorities {}: {reason}", file.display()));
-    let bytes = bounded_file::read(file).map_err(|error| usage_error(error.to_string()))?;
-    Ok(CertificateFile::parse(&bytes).map_err(|error| usage_error(error.to_string()))?.to_pem())
+#[derive(Serialize)]
+struct DatabaseSettings<'a> {
+    address: &'a HostPort,
+    name: &'a str,
+    user: &'a str,
+    password: &'a str,
+    authorities: String,
+    clear_text: bool,
+}
+
+impl<'a> DatabaseSettings<'a> {
+    /// Takes the stored settings for those that are not given. The password is left empty.
+    fn complete(
+        args: &'a MoveHistoryArgs,
+        address: &'a HostPort,
+        stored: Option<&'a HistoryDatabase>,
+    ) -> Result<Self, CliError> {
+        let name = args.database.as_ref().or(stored.map(|stored| &stored.name));
+        let user = args.user.as_ref().or(stored.map(|stored| &stored.user));
+        let [name, user] = [name, user].map(|text| text.map_or("passquorum", String::as_str));
+        let ca_pem = input_file::read_ca_option(args.authorities.as_ref())?;
+        let stays_clear = stored.is_some_and(|stored| stored.clear_text && stored.address == *address);
+        let clear_text = args.clear_text || (stays_clear && ca_pem.is_none());
+        let stored_pem = stored.filter(|_| !clear_text).map(|stored| stored.authorities.clone());
+        let authorities = ca_pem.or(stored_pem).unwrap_or_default();
+        Ok(Self { address, name, user, password: "", authorities, clear_text })
+    }
 }
 
 async fn move_history(args: &MoveHistoryArgs) -> Result<(), CliError> {
     let client = client(&args.output)?;
-    let database = match &args.to {
-        Some(address) => {
-            let ca_pem =
-                args.authorities.as_deref().map(read_ca_certificates).transpose()?.unwrap_or_default();
-            let prompt = "The password of the database user, then Enter (it is not shown):";
-            let password = secret_input::read_from(&args.password_file, prompt)?;
-            json!({
-                "address": address, "name": args.database, "user": args.user, "password": password.expose_secret(),
-                "authorities": ca_pem, "clear_text": args.clear_text,
-            })
-        }
-        None => Value::Null,
-    };
+    let mut database = Value::Null;
+    let mut outcome = None;
+    if let Some(address) = &args.to {
+        let config: RealmConfig = client.get("/api/v1/config").await?;
+        let mut settings =
+            DatabaseSettings::complete(args, address, config.general.history.database.as_ref())?;
+        let prompt = "The password of the database user, then Enter (it is not shown):";
+        let password = secret_input::read_from(&args.password_file, prompt)?;
+        settings.password = password.expose_secret();
+        outcome = Some(format!("The realm uses {address}/{} now.", settings.name));
+        database = json!(settings);
+    }
     let request = json!({ "database": database, "abandon": args.abandon });
     let mut copied = 0;
     loop {
@@ -150,10 +173,8 @@ async fn move_history(args: &MoveHistoryArgs) -> Result<(), CliError> {
     }
     print_response(&args.output, json!({ "copied": copied, "done": true }), |_: Value| {
         Ok(vec![
-            match &args.to {
-                Some(address) => {
-                    format!("{copied} entries were copied. The realm uses {address}/{} now.", args.database)
-                }
+            match outcome {
+                Some(outcome) => format!("{copied} entries were copied. {outcome}"),
                 None => "The realm uses only the embedded stores now.".to_owned(),
             },
             "A database that it used before is left as it is, and gets no more erasures.".to_owned(),
@@ -164,6 +185,24 @@ async fn move_history(args: &MoveHistoryArgs) -> Result<(), CliError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cli::args::{Cli, CliCommand};
+
+    #[test]
+    fn a_move_keeps_what_it_is_not_given_but_no_clear_text_for_another_server() {
+        let stored = json!({ "address": "localhost:1", "name": "audit", "user": "pq", "password": "", "clear_text": true });
+        let stored: HistoryDatabase = serde_json::from_value(stored).unwrap();
+        for (options, expected) in [
+            ("--to localhost:1", ("audit", "pq", true)),
+            ("--to localhost:2 --user other", ("audit", "other", false)),
+            ("--to localhost:1 --authorities=", ("audit", "pq", false)),
+        ] {
+            let cli = Cli::from_arguments(format!("passquorum history move {options}").split(' ')).unwrap();
+            let CliCommand::History(HistoryCommand::Move(args)) = cli.command else { panic!() };
+            let settings =
+                DatabaseSettings::complete(&args, args.to.as_ref().unwrap(), Some(&stored)).unwrap();
+            assert_eq!((settings.name, settings.user, settings.clear_text), expected, "{options}");
+        }
+    }
 
     #[test]
     fn the_status_opens_with_the_retention_that_applies() {

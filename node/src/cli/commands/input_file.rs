@@ -1,10 +1,11 @@
 //! Reads files that operators pass to a command: text in any common encoding, and certificates in any common form.
 
 use super::{CliError, eprint_line, escape_controls};
+use crate::cli::args::Clearable;
 use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
 use passquorum_text::{CertificateFile, decode};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 fn read_bytes(file: &Path) -> Result<Vec<u8>, CliError> {
     bounded_file::read(file).map_err(|error| CliError::usage(format!("{}: {error}", file.display())))
@@ -34,6 +35,11 @@ pub(super) fn read_ca_certificates(file: &Path) -> Result<String, CliError> {
         ));
     }
     Ok(certificates.to_pem())
+}
+
+/// The same for `--authorities`: none if it is left out, and an empty text if it is cleared.
+pub(super) fn read_ca_option(option: Option<&Clearable<PathBuf>>) -> Result<Option<String>, CliError> {
+    option.map(|Clearable(file)| file.as_deref().map_or(Ok(String::new()), read_ca_certificates)).transpose()
 }
 
 #[cfg(test)]

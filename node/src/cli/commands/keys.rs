@@ -5,10 +5,8 @@ mod rotate_ca;
 use super::{CliError, data_dir, print_line};
 use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
 use crate::cli::client::LocalClient;
-use crate::keys::ca::{CaError, check_host, host_of};
 use http::Method;
 use passquorum_domain::state::realm_keys::KeyUseCounts;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::types::{KeysResponse, RotateKeyResponse};
 use serde_json::{Value, json};
 
@@ -24,18 +22,6 @@ pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
-}
-
-/// Warns if the CA cannot sign for a node's new address or URL.
-pub(super) async fn warn_of_forbidden_host(output: &OutputArgs, node: NodeId, address: &str) {
-    let Ok(client) = client(output) else { return };
-    let Ok(keys) = client.get::<KeysResponse>("/api/v1/keys?consistency=local").await else { return };
-    let Some(ca) = keys.ca.certificates.first() else { return };
-    if let Err(error @ CaError::ForbiddenName { .. }) = check_host(ca, node, host_of(address)) {
-        super::eprint_line(&format!(
-            "warning: with {address} the node cannot renew its certificate: {error}"
-        ));
-    }
 }
 
 async fn show_status(output: &OutputArgs) -> Result<(), CliError> {

@@ -1,8 +1,10 @@
 //! `node`: lists and changes the nodes of the realm.
 
+mod address_check;
 mod switch_advice;
 
 use super::ownership::owned_data_dir;
+use super::running_realm;
 use super::status::findings::fetch_status;
 use super::{
     CliError, data_dir, eprint_line, escape_controls, format_date, print_line, print_response, print_result,
@@ -18,9 +20,12 @@ use crate::host::env::NodeEnv;
 use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
+use crate::server::compose;
+use address_check::NewAddress;
 use http::Method;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_raft::{ProbeAnswer, recover_state};
 use passquorum_sites::api::types::{LeaderTransferResponse, NodeResponse, RenewCertificateResponse};
 use passquorum_sites_engine::nodes::{demotion_warning, switch_warnings};
 use serde_json::{Value, json};
@@ -36,9 +41,10 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         }
         NodeCommand::SetRole(args) => set_role(args).await,
         NodeCommand::Switch(args) => switch_voter(args).await,
-        NodeCommand::SetUrl(SetUrlArgs { of, url }) => {
+        NodeCommand::SetUrl(SetUrlArgs { of, url, force }) => {
             let target = Target::find(of).await?;
-            super::keys::warn_of_forbidden_host(&target.output, target.node, url.as_str()).await;
+            address_check::check(&client(&target.output)?, target.node, NewAddress::Site(&url), force)
+                .await?;
             target.put("/site-url", &json!({ "url": url }), "given its URL").await
         }
         NodeCommand::Remove(RemoveArgs { of, force }) => {
@@ -52,15 +58,13 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             super::token::create_replacement_token(&target.output, target.node, life).await
         }
         NodeCommand::Rejoin(args) => super::rejoin::run(&args).await,
-        NodeCommand::Move(MoveArgs { of, cluster_address }) => {
+        NodeCommand::Move(MoveArgs { of, cluster_address, force }) => {
             let target = Target::find(of).await?;
-            super::keys::warn_of_forbidden_host(&target.output, target.node, cluster_address.as_str()).await;
-            target
-                .put("/address", &json!({ "cluster_address": cluster_address.to_string() }), "moved")
-                .await?;
+            let address = NewAddress::Cluster(&cluster_address);
+            address_check::check(&client(&target.output)?, target.node, address, force).await?;
+            target.put("/address", &json!({ "cluster_address": cluster_address }), "moved").await?;
             eprint_line(
-                "The address is recorded even if the node does not answer there, so check passquorum status. It must match \
-                 `address` under [cluster] in that node's node.toml, or the node may be cut off or move back.",
+                "The address must match `address` under [cluster] in that node's node.toml, or the node may be cut off or move back.",
             );
             Ok(())
         }
@@ -83,7 +87,7 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             Target::find(of).await?.put("/standby", &json!({ "standby": !off }), outcome).await
         }
         NodeCommand::Renew(output) => renew_certificate(&output).await,
-        NodeCommand::Resume(output) => resume(&output),
+        NodeCommand::Resume { output, force } => resume(&output, force).await,
         NodeCommand::TransferLeader(args) => {
             let body = match args.to {
                 Some(to) => json!({ "to": find_node(&args.output, &to).await? }),
@@ -201,16 +205,35 @@ fn check_own_address(data: &DataDir, addresses: &BTreeMap<NodeId, HostPort>) -> 
     Ok(())
 }
 
-fn resume(output: &OutputArgs) -> Result<(), CliError> {
+/// Fails if a node of a newer epoch answers. One that cannot be asked may still run.
+async fn refuse_second_realm(data: &DataDir) -> Result<(), CliError> {
+    let env = NodeEnv::system()?;
+    let folder = KeyFolder { path: data.keys_dir(), protection: env.protection.clone() };
+    let Some(tls) = NodeKeys::load(&folder).ok().and_then(|keys| compose::peer_tls(&keys).ok()) else {
+        return Ok(());
+    };
+    match running_realm::probe(&recover_state(&data.store_dir()).await?, tls, &env).await {
+        Some(realm) if realm.answer == ProbeAnswer::NewerEpoch => Err(CliError::failed(format!(
+            "{}, so two realms would change the same accounts; nothing was changed. Stop its nodes first, or add --force",
+            realm.evidence
+        ))),
+        _ => Ok(()),
+    }
+}
+
+async fn resume(output: &OutputArgs, force: bool) -> Result<(), CliError> {
     let data = data_dir_with_store(output)?;
     let _claim = PidFile::acquire(&data.pid_file())?;
+    if !force {
+        refuse_second_realm(&data).await?;
+    }
     let epoch = passquorum_raft::resume_superseded(&data.store_dir())?.ok_or_else(|| {
         CliError::failed("this node was not stopped by a recovery or restore; nothing was changed")
     })?;
     last_stop::clear(&data);
     eprint_line(
         "warning: stop every node of the recovered or restored realm before you start this one, or both realms will change the \
-         same accounts. This command does not check that. Once this realm runs again: passquorum realm accept-rollback",
+         same accounts. This command finds only those at the addresses that this node knows. Once this realm runs again: passquorum realm accept-rollback",
     );
     if output.json {
         return print_line(&json!({ "ignored_epoch": epoch }).to_string());

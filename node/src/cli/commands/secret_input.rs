@@ -11,10 +11,18 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 const MAX_LINE_BYTES: u64 = 1 << 20;
+const STDIN_NAME: &str = "standard input";
 
 /// Reads one line from standard input. At a terminal, it asks the question first.
 pub(super) fn read_line(prompt: &str) -> Result<SecretString, CliError> {
     read_from(Path::new("-"), prompt)
+}
+
+/// The same for a secret that the realm may have already. An empty line is none.
+pub(super) fn read_optional_line(prompt: &str) -> Result<Option<SecretString>, CliError> {
+    let bytes = read_stdin_line(prompt)?;
+    let secret = Some(parse_secret(&bytes, STDIN_NAME)?).filter(|secret| !secret.expose_secret().is_empty());
+    Ok(secret.inspect(|_| print_warning(&bytes, STDIN_NAME)))
 }
 
 /// Reads the first line of a file. `-` is standard input.
@@ -34,13 +42,17 @@ pub(super) fn read_variants(file: &Path, prompt: &str) -> Result<Vec<SecretStrin
 /// The input, and its name for messages.
 fn read_bytes(file: &Path, prompt: &str) -> Result<(Zeroizing<Vec<u8>>, String), CliError> {
     let (bytes, name) = match file == Path::new("-") {
-        true => (read_stdin_line(prompt)?, "standard input".to_owned()),
+        true => (read_stdin_line(prompt)?, STDIN_NAME.to_owned()),
         false => (secret_file::read(file)?, file.display().to_string()),
     };
-    if let Some(warning) = find_warning(&bytes) {
+    print_warning(&bytes, &name);
+    Ok((bytes, name))
+}
+
+fn print_warning(bytes: &[u8], name: &str) {
+    if let Some(warning) = find_warning(bytes) {
         eprint_line(&format!("warning: {name}: {warning}"));
     }
-    Ok((bytes, name))
 }
 
 /// A secret is never shown, so nobody would see these mistakes.

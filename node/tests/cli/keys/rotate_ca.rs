@@ -74,9 +74,12 @@ async fn every_node_serves_under_a_replaced_ca() {
     }
     assert_eq!(realm.client.get(format!("{}/live", dmz.url)).send().await.unwrap().status(), 200);
 
-    let permitted = run(&["node", "set-url", "1", "https://pw.corp.example", "--dir", &dir]);
+    let permitted = run(&["node", "set-url", "1", "https://pw.corp.example", "--force", "--dir", &dir]);
     assert!(permitted.code == 0 && !permitted.err.contains("name constraints"), "{}", permitted.err);
-    let forbidden = run(&["node", "set-url", "1", "https://pw.forbidden.example", "--dir", &dir]);
+    let set_forbidden = ["node", "set-url", "1", "https://pw.forbidden.example", "--dir", &dir];
+    let refused = run(&set_forbidden);
+    assert!(refused.code == 1 && refused.err.contains("name constraints"), "{}", refused.err);
+    let forbidden = run(&[&set_forbidden[..], &["--force"]].concat());
     assert!(forbidden.code == 0 && forbidden.err.contains("name constraints"), "{}", forbidden.err);
     let error = run(&["node", "renew", "--dir", &dir]).err;
     assert!(error.contains("names of node 1") && error.contains("pw.forbidden.example"), "{error}");

@@ -4,7 +4,7 @@
 
 use crate::connected_systems;
 use crate::ports::Ports;
-use futures::future::{join, join_all};
+use futures::future::join_all;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
 use passquorum_domain::config::factors::{MessageProvider, OidcIssuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -155,28 +155,47 @@ fn provider_origins(provider: &MessageProvider) -> BTreeSet<String> {
         .collect()
 }
 
+#[derive(Clone, Copy)]
+pub(super) enum CheckTarget<'a> {
+    Connection(&'a DomainConnection),
+    Service(OutsideService<'a>),
+}
+
+impl<'a> CheckTarget<'a> {
+    /// The connections and services that `next` adds or changes.
+    pub(super) fn list_changed(current: &RealmConfig, next: &'a RealmConfig) -> Vec<Self> {
+        let mut changed = Vec::new();
+        let mut unchanged = BTreeSet::new();
+        for connection in &next.connections {
+            if current.connection(connection.id).is_some_and(|saved| saved.endpoint == connection.endpoint) {
+                unchanged.insert(connection.id);
+            } else {
+                changed.push(Self::Connection(connection));
+            }
+        }
+        let saved = OutsideService::list(current);
+        for service in OutsideService::list(next) {
+            if !saved.contains(&service) && service.connection().is_none_or(|id| unchanged.contains(&id)) {
+                changed.push(Self::Service(service));
+            }
+        }
+        changed
+    }
+
+    pub(super) async fn check(self, ports: &Ports) -> Vec<Finding> {
+        match self {
+            Self::Connection(connection) => check_connection(ports, connection).await,
+            Self::Service(service) => {
+                Vec::from_iter(service.check(ports).await.err().map(|failure| service.finding(&failure)))
+            }
+        }
+    }
+}
+
 /// Tests the connections and services that `next` adds or changes. Every finding above a note is a failure.
 pub async fn check_changed(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<Finding> {
-    let mut connections = Vec::new();
-    let mut unchanged = BTreeSet::new();
-    for connection in &next.connections {
-        if current.connection(connection.id).is_some_and(|saved| saved.endpoint == connection.endpoint) {
-            unchanged.insert(connection.id);
-        } else {
-            connections.push(check_connection(ports, connection));
-        }
-    }
-    let saved = OutsideService::list(current);
-    let mut services = Vec::new();
-    for service in OutsideService::list(next) {
-        if !saved.contains(&service) && service.connection().is_none_or(|id| unchanged.contains(&id)) {
-            services.push(async move {
-                service.check(ports).await.err().map(|failure| service.finding(&failure))
-            });
-        }
-    }
-    let (connections, services) = join(join_all(connections), join_all(services)).await;
-    connections.into_iter().flatten().chain(services.into_iter().flatten()).collect()
+    let checks = CheckTarget::list_changed(current, next).into_iter().map(|target| target.check(ports));
+    join_all(checks).await.concat()
 }
 
 /// Tests a connection that need not be saved.

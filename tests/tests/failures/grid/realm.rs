@@ -31,6 +31,15 @@ pub(super) fn is_green(verdict: &str) -> bool {
     verdict == "Users can reset"
 }
 
+fn runs_previous_release() -> bool {
+    std::env::var("PASSQUORUM_GRID_PREVIOUS").is_ok_and(|value| value == "yes")
+}
+
+/// The flag that saves a fault. The previous release needs none.
+fn force_flag() -> &'static [&'static str] {
+    if runs_previous_release() { &[] } else { &["--force"] }
+}
+
 pub(super) struct GridRealm {
     pub(super) nodes: Nodes,
     pub(super) directory: LdapServer,
@@ -46,8 +55,7 @@ impl GridRealm {
         dns::start(dir).await;
         let directory = LdapServer::start_at(&dir.join("ldap"), CLIENTS, LDAPS_PORT - 1).await.unwrap();
         let mail = Arc::new(SmtpServer::start_at(&dir.join("mail"), CLIENTS, SMTP_PORT).await.unwrap());
-        let is_previous = std::env::var("PASSQUORUM_GRID_PREVIOUS").is_ok_and(|value| value == "yes");
-        let program = if is_previous { cluster::previous_binary() } else { cluster::binary() };
+        let program = if runs_previous_release() { cluster::previous_binary() } else { cluster::binary() };
         let (nodes, _) = Nodes::start_with(program.unwrap(), dir, network, 3).await.unwrap();
         Self { nodes, directory, mail, proxy: None, dir: dir.to_owned() }
     }
@@ -99,7 +107,7 @@ impl GridRealm {
 
     pub(super) async fn set_site_url(&self, url: &str) {
         for node in NODES {
-            self.run(&["node", "set-url", &node.to_string(), url], None).await;
+            self.run(&[&["node", "set-url", &node.to_string(), url], force_flag()].concat(), None).await;
         }
     }
 
@@ -181,6 +189,7 @@ impl GridRealm {
             ldap::SERVICE_ACCOUNT,
         ]);
         args.extend(options.split_whitespace());
+        args.extend(force_flag());
         self.run(&args, Some(password)).await;
     }
 

@@ -77,11 +77,19 @@ impl World {
         world
     }
 
-    /// Saves the connection CORP with this password of the access account.
+    /// Saves the connection CORP with this password of the access account, right or wrong.
     pub(crate) async fn set_connection(&self, password: &str) {
         let save = async |kind: &str, url: String, ca: PathBuf, base: &str, account: &str| {
             let mut args = vec!["connection", "set", "--domain", "CORP", "--kind", kind, "--server", &url];
-            args.extend(["--authorities", ca.to_str().unwrap(), "--base", base, "--account", account]);
+            args.extend([
+                "--authorities",
+                ca.to_str().unwrap(),
+                "--base",
+                base,
+                "--account",
+                account,
+                "--force",
+            ]);
             self.run(1, &args, password).await;
         };
         if let Some(server) = &self.ldap {
@@ -123,6 +131,7 @@ impl World {
         let mut args = vec!["join", "--token", "-", "--server", self.site(1), "--name", "node-4"];
         args.extend(["--site-address", &site, "--cluster-address", &peers]);
         self.run(DMZ_NODE, &args, &token).await;
+        self.edit_settings(DMZ_NODE, "drain = \"5s\"", "drain = \"0s\"");
         let program = binary().unwrap().display().to_string();
         let node = NodeInfo {
             id: DMZ_NODE,

@@ -54,7 +54,8 @@ pub(super) async fn roll_back(args: &RollbackArgs) -> Result<CliExitCode, CliErr
             return Ok(exit);
         }
     }
-    let response: ConfigChangeResponse = client.post(ROLLBACK_PATH, &request).await?;
+    let path = [ROLLBACK_PATH, args.plan.force.query()].concat();
+    let response: ConfigChangeResponse = client.post(&path, &request).await?;
     plan::print_saved(
         &response,
         &format!(", with the contents of revision {}", args.revision),

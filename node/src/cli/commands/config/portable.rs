@@ -47,6 +47,7 @@ pub(super) async fn import(
             return Ok(exit);
         }
     }
-    let response = client.send(Method::PUT, API_PATH, &headers, plaintext.to_vec()).await?;
+    let path = [API_PATH, plan_args.force.query()].concat();
+    let response = client.send(Method::PUT, &path, &headers, plaintext.to_vec()).await?;
     plan::print_saved(&serde_json::from_slice(response.body())?, "", output.json)
 }

@@ -6,7 +6,7 @@
 
 use super::plan::{self, format_differences};
 use super::{CliError, CliExitCode, data_dir, history, print_line, print_result};
-use crate::cli::args::{ApplyArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
+use crate::cli::args::{ApplyArgs, ForceArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::safe_defaults;
 use crate::cli::commands::{eprint_line, input_file};
@@ -99,7 +99,8 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
         fields.insert("exported_at".to_owned(), json!(parsed.revision));
         fields.insert("current".to_owned(), json!(current.revision));
     }
-    let plan_args = PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning };
+    let plan_args =
+        PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning, force: ForceArgs::default() };
     Ok(plan::review(&response, plan_args, args.source.output.json)?.unwrap_or(CliExitCode::Success))
 }
 
@@ -119,11 +120,12 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     }
     let change = ConfigChange::Replace(Box::new(parsed.config));
     if args.tree.fail_on_warning {
-        let plan_args = PlanArgs { dry_run: false, fail_on_warning: true };
+        let plan_args = PlanArgs { dry_run: false, fail_on_warning: true, force: args.force };
         plan::review(&plan::fetch(&client, base, &change).await?, plan_args, output.json)?;
     }
     let request = json!({ "base": base, "change": write_change(&change), "comment": args.comment });
-    let response: ConfigChangeResponse = match client.post(plan::CHANGES_PATH, &request).await {
+    let path = [plan::CHANGES_PATH, args.force.query()].concat();
+    let response: ConfigChangeResponse = match client.post(&path, &request).await {
         Err(ClientError::Refused(problem)) if problem.code == ErrorCode::StaleRevision.as_str() => {
             return Err(conflict_error(&client, parsed.revision, args).await?);
         }

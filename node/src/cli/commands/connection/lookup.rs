@@ -32,7 +32,7 @@ pub(super) fn resolve_connection(
 
 #[cfg(test)]
 mod tests {
-    use super::super::request_body;
+    use super::super::{RequiredSettings, request_body};
     use super::*;
     use crate::cli::args::{Cli, CliCommand, ConnectionCommand};
     use clap::Parser as _;
@@ -66,16 +66,21 @@ mod tests {
             let (id, args) = of(typed(alias, &[]));
             assert_eq!((id, args.alias.as_str()), (corp, "CORP"), "{alias}");
             assert_eq!(
-                request_body(&args, "", "")["profile_attribute"],
+                request_body(&args, &RequiredSettings::default(), None)["profile_attribute"],
                 "info",
                 "users' answers are stored there"
             );
         }
         let (id, args) = of(typed("corp", &["--profile-attribute", "notes"]));
-        assert_eq!((id, request_body(&args, "", "")["profile_attribute"].as_str()), (corp, Some("notes")));
+        assert_eq!(
+            (id, request_body(&args, &RequiredSettings::default(), None)["profile_attribute"].as_str()),
+            (corp, Some("notes"))
+        );
         let (id, args) = of(typed("LABOR", &["--id", &lab.to_string()]));
         assert_eq!((id, args.alias.as_str()), (lab, "LABOR"), "by its id it can have another name");
-        let sent = |alias: &str, more: &[&str]| request_body(&of(typed(alias, more)).1, "", "");
+        let sent = |alias: &str, more: &[&str]| {
+            request_body(&of(typed(alias, more)).1, &RequiredSettings::default(), None)
+        };
         assert_eq!(sent("Lab", &["--kind", "openldap"])["profile_attribute"], "carLicense");
         assert_eq!(sent("Lab", &["--kind", "ad-lds"])["profile_attribute"], "comment");
         assert_eq!(sent("CORP", &["--kind", "389"])["profile_attribute"], "info");
@@ -91,6 +96,9 @@ mod tests {
         );
         assert!(sent("CORP", &[])["endpoint"]["ldaps"]["kind"].is_null(), "the node keeps the kind");
         let (id, args) = of(typed("NEW", &[]));
-        assert!(id == Uuid::from_u128(3) && request_body(&args, "", "")["profile_attribute"] == "comment");
+        assert!(
+            id == Uuid::from_u128(3)
+                && request_body(&args, &RequiredSettings::default(), None)["profile_attribute"] == "comment"
+        );
     }
 }
