@@ -241,7 +241,10 @@ suite_operations() { run_tests --test operations -- --skip upgrade::; }
 suite_rig() { run_tests --test rig --; }
 suite_laptop() { run_tests --test laptop --; }
 suite_window() { run_tests --test window --; }
-suite_full-size() { PASSQUORUM_FULL_SIZE=yes PROPTEST_CASES=256 run_tests --; }
+suite_full-size() {
+    PASSQUORUM_FULL_SIZE=yes PROPTEST_CASES=256 run_tests --
+    PASSQUORUM_FULL_SIZE=yes run_unprivileged --test cli -- mistakes::no_short
+}
 suite_year() { PASSQUORUM_FULL_YEAR=clients PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
 suite_features() { await features || failed+=("$current"); }
 suite_seeds() { await seeds || failed+=("$current"); }

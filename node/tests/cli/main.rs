@@ -29,6 +29,7 @@ mod keys;
 mod live_drill;
 mod manual;
 mod memory;
+mod mistakes;
 mod newer_copy;
 mod objects;
 mod one_realm;
