@@ -184,7 +184,7 @@ measure_catch_up() {
 measure_backup() {
     timed backup_ms pq backup "$work/backup" --recipient "$recipient"
     timed verify_ms pq backup verify "$work/backup" --key "$work/backup.key"
-    timed restore_ms pq backup restore "$work/backup" --key "$work/backup.key" --dir "$work/restored" --name restored \
+    timed restore_ms pq backup restore "$work/backup" --test --key "$work/backup.key" --dir "$work/restored" --name restored \
         --cluster-address 127.0.0.1:24591 --site-address 127.0.0.1:24491 </dev/null
     rm -r "$work/backup" "$work/restored"
 }

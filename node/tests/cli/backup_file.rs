@@ -47,7 +47,7 @@ async fn a_restored_history_continues_and_reaches_a_new_node() {
 
     let site = free_address();
     let restored = succeed(&format!(
-        "backup restore {root}/file --key {root}/key {}",
+        "backup restore {root}/file --replace --key {root}/key {}",
         new_node_flags(root, "first", &site)
     ));
     assert!(restored.out.contains("new data key") && restored.err.contains("--dry-run"), "{restored:?}");

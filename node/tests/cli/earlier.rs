@@ -29,7 +29,7 @@ fn golden_backup_is_restored_at_the_floor() {
     assert_eq!(of_each, [Some(3), Some(15), Some(1), Some(1)], "{sections}");
 
     let own = ["--name", "one", "--cluster-address", "127.0.0.1:1", "--site-address", "127.0.0.1:2"];
-    let restore = ["backup", "restore", backup, "--passphrase-file", &secret, "--dir", &dir];
+    let restore = ["backup", "restore", backup, "--replace", "--passphrase-file", &secret, "--dir", &dir];
     let restored = run(&[&restore[..], &own[..]].concat());
     assert_eq!(restored.code, 0, "{}", restored.err);
     let format = std::fs::read_to_string(Path::new(&dir).join("store/FORMAT")).unwrap();

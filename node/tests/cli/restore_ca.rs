@@ -13,7 +13,8 @@ use std::path::Path;
 fn restore(backup: &str, dir: &str, site: &str, flags: &[&str]) -> Ran {
     let cluster = free_address();
     let node = ["--name", "one", "--cluster-address", &cluster, "--site-address", site];
-    run(&[&["backup", "restore", backup, "--dir", dir], &node[..], flags].concat())
+    let purpose: &[&str] = if flags.contains(&"--test") { &[] } else { &["--replace", "--yes"] };
+    run(&[&["backup", "restore", backup, "--dir", dir], &node[..], purpose, flags].concat())
 }
 
 /// Returns once the node serves with a certificate of the CA in its `authority.crt`.

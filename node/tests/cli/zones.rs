@@ -89,7 +89,7 @@ async fn init_join_and_restore_take_a_zone() {
     let ran = run_with_input(&["backup", &backup, "--passphrase-file", "-", "--dir", &first], PASSPHRASE);
     assert_eq!(ran.code, 0, "{}", ran.err);
     drop(process);
-    create(&["backup", "restore", &backup, "--passphrase-file", "-"], "north");
+    create(&["backup", "restore", &backup, "--replace", "--passphrase-file", "-"], "north");
     let _restored = start_node(Path::new(&path("north")));
     assert_eq!(
         column(&run_json(&path("north"), &["node", "list"]).await, "zone"),

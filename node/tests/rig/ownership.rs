@@ -12,7 +12,7 @@ fn a_node_is_made_and_recovered_by_the_owner_of_its_directory_only() {
     for verb in [
         [&["init"][..], &node].concat(),
         [&["join", "--token", "x", "--server", "https://127.0.0.1:1"][..], &node].concat(),
-        [&["backup", "restore", "file"][..], &node].concat(),
+        [&["backup", "restore", "file", "--replace"][..], &node].concat(),
         vec!["realm", "recover", "--dir", dir],
     ] {
         let ran = run(&verb);

@@ -158,7 +158,8 @@ impl Realm {
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
     pub async fn restore(&mut self, slot: u64, file: &str, passphrase_file: &str) -> Result<(), RigError> {
-        let mut arguments = vec!["backup", "restore", file, "--passphrase-file", passphrase_file];
+        let mut arguments =
+            vec!["backup", "restore", file, "--replace", "--passphrase-file", passphrase_file];
         let own = own(slot, self.first_port);
         arguments.extend(own.iter().map(String::as_str));
         passquorum(&self.dir, slot, &arguments, None).await?;

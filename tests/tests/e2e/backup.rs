@@ -220,7 +220,7 @@ async fn a_scheduled_backup_brings_apps_passkeys_answers_and_the_history_to_new_
     destroy_nodes(&mut world).await;
     let site_address = world.base(1).replace("https://", "");
     let cluster_address = world.realm.peer_address(1);
-    let mut restore = vec!["backup", "restore", &file, "--key", &key, "--name", "restored"];
+    let mut restore = vec!["backup", "restore", &file, "--replace", "--key", &key, "--name", "restored"];
     restore.extend(["--site-address", &site_address, "--cluster-address", &cluster_address]);
     let output = world.realm.passquorum(1, &restore).await.unwrap();
     assert!(output.contains(&format!("the history is restored, with {entries} entries")), "{output}");

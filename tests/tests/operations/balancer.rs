@@ -269,7 +269,7 @@ async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_
         realm.lose(slot).await;
     }
     let since = Instant::now();
-    realm.make(1, &["backup", "restore", &backup, "--passphrase-file", &secret]).await;
+    realm.make(1, &["backup", "restore", &backup, "--replace", "--passphrase-file", &secret]).await;
     realm.people_are_served(since, "the restoration on a new server began").await;
     for slot in 2..=3 {
         let token = realm.passquorum(1, &["token", "create", "--role", "voter"]).await;

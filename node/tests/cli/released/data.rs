@@ -65,7 +65,7 @@ pub(super) fn assert_stored_at_floor(dir: &Path) {
 /// Restores a backup as the node in `folder`.
 pub(super) fn restore(backup: &Path, folder: &Path) {
     let dir = folder.join("node");
-    let flags = new_node_flags("node-1") + " --passphrase-file -";
+    let flags = new_node_flags("node-1") + " --replace --yes --passphrase-file -";
     let words = ["backup", "restore", backup.to_str().unwrap(), "--dir", dir.to_str().unwrap()];
     let restored = run_with_input(&words.into_iter().chain(flags.split(' ')).collect::<Vec<_>>(), PASSPHRASE);
     assert_eq!(restored.code, 0, "{}", restored.err);

@@ -35,7 +35,10 @@ async fn the_scheduled_backup_of_each_release_is_restored_with_its_history() {
         std::fs::remove_dir_all(folder.path().join("node")).unwrap();
         run_in(
             folder.path(),
-            &format!("backup restore scheduled.backup --key backup.key {}", new_node_flags("node-1")),
+            &format!(
+                "backup restore scheduled.backup --replace --yes --key backup.key {}",
+                new_node_flags("node-1")
+            ),
         );
         assert!(folder.path().join("node/history/history.sqlite").exists());
         assert_stored_at_floor(&folder.path().join("node"));

@@ -271,8 +271,11 @@ impl DrillCluster {
         let site = node.config.site_address.to_string();
         let peers = node.config.cluster_address.to_string();
         let node_args = ["--name", &name, "--site-address", &site, "--cluster-address", &peers];
-        let restore =
-            [["backup", "restore", file, "--passphrase-file", passphrase].as_slice(), &node_args].concat();
+        let restore = [
+            ["backup", "restore", file, "--replace", "--passphrase-file", passphrase].as_slice(),
+            &node_args,
+        ]
+        .concat();
         self.run_cli(node_id, &restore).await?;
         secret_file::write(&node.config.data.config_file(), file::render(&node.config).as_bytes())?;
         Ok(())

@@ -89,9 +89,11 @@ pub(super) async fn restore_and_compare(
     journal.log_event("a backup is taken");
 
     let started_at = Instant::now();
-    let restore =
-        [["backup", "restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS]
-            .concat();
+    let restore = [
+        ["backup", "restore", &file, "--test", "--key", &key, "--name", "rehearsal"].as_slice(),
+        &UNUSED_ADDRESS_ARGS,
+    ]
+    .concat();
     run_cli_for_node(Path::new(&node), &restore).await?;
     let restored = recover_state(&DataDir::new(Path::new(&node)).store_dir()).await?;
     journal.record_duration("restore_ms", started_at.elapsed());
