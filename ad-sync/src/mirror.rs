@@ -14,7 +14,7 @@
 
 mod observer;
 
-pub use observer::MirrorEvent;
+pub use observer::MirrorRepair;
 
 use observer::MirrorObserver;
 use passquorum_domain::ports::{
@@ -121,7 +121,7 @@ impl MirrorTask {
     }
 
     /// The same, and reports what others have written.
-    pub async fn run_reporting(self, report: impl Fn(MirrorEvent) + Send + Sync) {
+    pub async fn run_reporting(self, report: impl Fn(MirrorRepair) + Send + Sync) {
         let mut leadership = self.leadership.clone();
         loop {
             let term = leadership.borrow_and_update().term_of(self.node);
@@ -228,7 +228,6 @@ impl MirrorTask {
         let content = container.read().await?;
         checkpoint.container = Some((Arc::clone(&container), marker));
         let expected = content.as_ref().map(|content| content.fence);
-        observer.check_fence(expected, read);
         if let Some(content) = content
             .as_ref()
             .filter(|content| content.fence.term == fence.term && content.document == document)
@@ -256,8 +255,6 @@ impl MirrorTask {
         let marker = points.change_marker().await?;
         let found = points.list().await?;
         checkpoint.points = Some((Arc::clone(&points), marker));
-        let own = found.iter().filter(|point| point.belongs_to(realm.id));
-        observer.check_fence(own.filter_map(|point| point.fence).max(), read);
         let desired = points::desired_points(&read.state);
         let mut too_long = None;
         for step in points::plan_actions(realm.id, desired, &found, fence, self.clock.now())? {

@@ -12,6 +12,7 @@ pub mod handover;
 pub mod history;
 pub(crate) mod mirror_monitor;
 pub(crate) mod outcome_streaks;
+pub mod position_keeper;
 pub(crate) mod readiness_probe;
 pub(crate) mod rehearsal;
 pub(crate) mod service_probe;

@@ -54,10 +54,11 @@ impl Entropy for ConstantEntropy {
     }
 }
 
-/// Parses the text of a token, an epoch mark or a backup's key, and the addresses that a joining node or `node set-peers` gives.
+/// Parses the text of a token, a mark in the directory or a backup's key, and the addresses that a joining node or `node set-peers` gives.
 pub fn tokens(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     drop(crate::realm::epoch_mark::EpochMark::parse(text));
+    drop(crate::realm::position_mark::PositionMark::parse(text));
     if let Ok(token) = JoinTokenText::parse(text) {
         assert_eq!(JoinTokenText::parse(&token.reveal()), Ok(token));
     }

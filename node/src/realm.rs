@@ -8,6 +8,7 @@ pub(crate) mod controller_check;
 pub mod directories;
 pub mod epoch_mark;
 pub mod gateway;
+pub mod position_mark;
 pub(crate) mod test_copy;
 
 pub(crate) mod epoch;

@@ -2,6 +2,7 @@
 
 pub(crate) mod bootstrap;
 pub(crate) mod error;
+pub(crate) mod log_position;
 pub(crate) mod peer_addresses;
 pub(crate) mod peer_probe;
 mod ports;

@@ -47,6 +47,7 @@ pub use cluster::bootstrap::{
     resume_superseded,
 };
 pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
+pub use cluster::log_position::EntryPosition;
 pub use cluster::peer_addresses::{PeerAddressError, set_peer_addresses};
 pub use cluster::peer_probe::{ProbeAnswer, ServingPeer, check_not_a_copy, find_serving_peer};
 #[cfg(feature = "planted")]
@@ -54,9 +55,11 @@ pub use cluster::rogue;
 pub use cluster::{AppliedLogId, Cluster, ClusterSettings, MemberPhase, MemberProgress};
 pub use gateway::{Gateway, GatewayError, ResendSafety};
 pub use integrity::evidence::{DivergenceEvidence, EvidenceReport};
+pub use integrity::store::RollbackWitness;
 pub use integrity::superseded::SupersededError;
 pub use member::certificate_signer::{CertificateSigner, SignedCertificate};
 pub use member::history::HistorySource;
+pub use member::newer_copy::RollbackCheck;
 pub use member::size_limits::{ConfigTooLargeError, check_config_size};
 pub use member::tuning::{RaftTuning, TuningError};
 pub use passquorum_domain::ports::Leadership;

@@ -12,7 +12,7 @@ pub(crate) mod proposals;
 pub(crate) mod read_index;
 mod readiness;
 mod roles;
-mod rollback;
+pub(crate) mod rollback;
 pub(crate) mod size_limits;
 pub(crate) mod status;
 pub(crate) mod tuning;

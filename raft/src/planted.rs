@@ -25,6 +25,10 @@ pub enum RaftBug {
     FollowLeaderWithoutQuorum,
     /// A voter that has found a newer copy at a site learner does not record that.
     ForgetNewerCopy,
+    /// A log that has grown beyond the position in the directory counts as having that entry.
+    CompareOnlyIndex,
+    /// A new leader accepts proofs before it has read the position in the directory.
+    ProveBeforeComparison,
 }
 
 #[cfg(feature = "planted")]

@@ -165,7 +165,7 @@ pub(crate) enum ProposeResponse {
     Busy,
     /// Nothing was done: the realm's current feature level, which is given, does not allow it.
     LevelTooLow(FeatureLevel),
-    /// Nothing was done: a site learner has a newer copy.
+    /// Nothing was done: the voters have lost entries.
     RolledBack,
 }
 
@@ -197,6 +197,8 @@ pub(crate) enum ReadIndexResponse {
     At(Option<u64>),
     /// The node does not lead, or has no quorum.
     NotHere,
+    /// As `At`, from a leader that the directory has shown to be rolled back. Sent from feature level 12 on.
+    AtAfterRollback { index: Option<u64>, accepted_at: Option<Timestamp> },
 }
 
 /// Asks whether the receiver has also lost contact with the leader and would vote for the sender.

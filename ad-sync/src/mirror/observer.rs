@@ -1,7 +1,7 @@
 //! Tells the mirror's own outdated objects from what others have written, and reports the latter.
 
+use passquorum_domain::ports::ContainerContent;
 use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint};
-use passquorum_domain::ports::{ContainerContent, Fence, LeaderRead};
 use passquorum_domain::projections::mirror::has_same_projection;
 use passquorum_domain::state::RealmState;
 use std::sync::Arc;
@@ -9,27 +9,17 @@ use std::sync::Arc;
 /// The most characters of a found value that are reported.
 const MAX_FOUND_CHARS: usize = 1000;
 
-/// What the mirror has found in the directory.
+/// Another writer's change that the mirror has undone.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum MirrorEvent {
-    /// A fence with a term or an index beyond the leader's. A successor's fence looks the same as a rollback, so
-    /// the receiver has to ask a quorum.
-    FenceAhead {
-        found: Fence,
-        /// The end of the audit before the directory was read.
-        audit_seq: u64,
-    },
-    /// Another writer's change was undone.
-    Repaired {
-        object: String,
-        /// What the object held; `None` if it was deleted.
-        found: Option<String>,
-    },
+pub struct MirrorRepair {
+    pub object: String,
+    /// What the object held; `None` if it was deleted.
+    pub found: Option<String>,
 }
 
 /// What a leader remembers between the rounds of one term.
 pub(super) struct MirrorObserver<'a> {
-    report: &'a (dyn Fn(MirrorEvent) + Sync),
+    report: &'a (dyn Fn(MirrorRepair) + Sync),
     state: Option<Arc<RealmState>>,
     /// Whether the container has shown this state before. Only then is a difference another writer's work.
     pub(super) container_was_current: bool,
@@ -38,7 +28,7 @@ pub(super) struct MirrorObserver<'a> {
 }
 
 impl<'a> MirrorObserver<'a> {
-    pub(super) fn new(report: &'a (dyn Fn(MirrorEvent) + Sync)) -> Self {
+    pub(super) fn new(report: &'a (dyn Fn(MirrorRepair) + Sync)) -> Self {
         Self { report, state: None, container_was_current: false, points_were_current: false }
     }
 
@@ -47,12 +37,6 @@ impl<'a> MirrorObserver<'a> {
         let is_same = before.is_some_and(|before| has_same_projection(&before, state));
         self.container_was_current &= is_same;
         self.points_were_current &= is_same;
-    }
-
-    pub(super) fn check_fence(&self, found: Option<Fence>, read: &LeaderRead) {
-        if let Some(found) = found.filter(|found| found.term > read.term || found.index > read.index) {
-            (self.report)(MirrorEvent::FenceAhead { found, audit_seq: read.state.totals().audit_seq });
-        }
     }
 
     pub(super) fn record_container_write(&self, found: Option<&ContainerContent>) {
@@ -64,21 +48,21 @@ impl<'a> MirrorObserver<'a> {
                     String::from_utf8_lossy(found.document.as_bytes())
                 ))
             });
-            (self.report)(MirrorEvent::Repaired { object: "storage container".to_owned(), found });
+            (self.report)(MirrorRepair { object: "storage container".to_owned(), found });
         }
     }
 
     pub(super) fn record_point_write(&self, found: Option<&ExistingPoint>, point: &ConnectionPoint) {
         if self.points_were_current && found.is_none_or(|found| !found.matches(point)) {
             let object = format!("service connection point of node {}", point.node);
-            (self.report)(MirrorEvent::Repaired { object, found: found.map(describe_point) });
+            (self.report)(MirrorRepair { object, found: found.map(describe_point) });
         }
     }
 
     pub(super) fn record_point_removal(&self, found: &ExistingPoint) {
         if self.points_were_current {
             let object = "list of service connection points".to_owned();
-            (self.report)(MirrorEvent::Repaired { object, found: Some(describe_point(found)) });
+            (self.report)(MirrorRepair { object, found: Some(describe_point(found)) });
         }
     }
 }

@@ -3,7 +3,7 @@
 
 mod points;
 
-use passquorum_ad_sync::mirror::{ContainerProvider, MirrorEvent, MirrorStatus, MirrorTask, MirrorTiming};
+use passquorum_ad_sync::mirror::{ContainerProvider, MirrorRepair, MirrorStatus, MirrorTask, MirrorTiming};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{
@@ -22,7 +22,6 @@ use passquorum_domain::types::ids::{NodeId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
 use points::FakePoints;
-use std::assert_matches;
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -203,7 +202,7 @@ struct World {
     points: Arc<FakePoints>,
     status: watch::Receiver<MirrorStatus>,
     published: watch::Receiver<MirrorStatus>,
-    events: std::sync::mpsc::Receiver<MirrorEvent>,
+    events: std::sync::mpsc::Receiver<MirrorRepair>,
     run: JoinHandle<()>,
 }
 
@@ -406,15 +405,4 @@ async fn mirror_task_ends_with_the_cluster() {
     realm.lead(NODE, 2);
     drop(realm);
     run.await.unwrap();
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_fence_with_a_later_index_is_reported_although_the_term_has_caught_up() {
-    let mut world = World::start();
-    let fence = Fence { term: 1, index: 50 };
-    *world.container.held.lock().unwrap() =
-        Some(ContainerContent { fence, document: world.realm.document() });
-    world.realm.lead(NODE, 2);
-    world.until_written(2, 1).await;
-    assert_matches!(world.events.try_recv(), Ok(MirrorEvent::FenceAhead { found, .. }) if found == fence);
 }

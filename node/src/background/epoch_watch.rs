@@ -179,7 +179,8 @@ fn returned_mark_finding(mark: &EpochMark, writer: &str) -> Finding {
 fn no_place_notice() -> Finding {
     Finding::new(
         FindingCode::NoEpochMark,
-        "No directory lets passquorum write its epoch mark, which stops the old nodes after a recovery or restore.",
+        "No directory lets passquorum write its epoch mark, which stops the old nodes after a recovery or restore, or \
+         the position of its log, which shows a rollback of the voters.",
         "Let the service account read and write one attribute of its own entry: `url` in Active Directory and AD LDS, \
          `description` in other directories.",
     )

@@ -82,16 +82,8 @@ impl EpochMark {
         })
     }
 
-    /// Whether a CA of the realm that is not known as stolen has signed it. An old backup has only a former one.
     pub(crate) fn is_authentic(&self, state: &RealmState) -> bool {
-        if state.has_unresolved_ca_theft() {
-            return false;
-        }
-        let former = state.former_cas().iter().filter(|ca| !ca.is_stolen()).map(|ca| &ca.certificate);
-        former
-            .chain(state.realm().map(|realm| &realm.authority))
-            .filter_map(|pem| CertificateDer::from_pem_slice(pem.as_bytes()).ok())
-            .any(|ca| has_signed(&ca, SIGNATURE_PURPOSE, &self.signed_text(), &self.signature))
+        is_signed_by_realm(state, SIGNATURE_PURPOSE, &self.signed_text(), &self.signature)
     }
 
     pub(crate) fn save(&self, store_dir: &Path) -> Result<(), SecretFileError> {
@@ -113,6 +105,18 @@ impl fmt::Display for EpochMark {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.signed_text(), URL_SAFE_NO_PAD.encode(&self.signature))
     }
+}
+
+/// Whether a CA of the realm that is not known as stolen has signed a text. An old backup has only a former one.
+pub(crate) fn is_signed_by_realm(state: &RealmState, purpose: &str, text: &str, signature: &[u8]) -> bool {
+    if state.has_unresolved_ca_theft() {
+        return false;
+    }
+    let former = state.former_cas().iter().filter(|ca| !ca.is_stolen()).map(|ca| &ca.certificate);
+    former
+        .chain(state.realm().map(|realm| &realm.authority))
+        .filter_map(|pem| CertificateDer::from_pem_slice(pem.as_bytes()).ok())
+        .any(|ca| has_signed(&ca, purpose, text, signature))
 }
 
 /// Tells the operator what a new mark of this state will do.

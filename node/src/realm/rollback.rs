@@ -43,17 +43,11 @@ async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, A
     if ports.consensus.local_state().instance(node).is_none_or(|instance| instance.role != NodeRole::Voter) {
         return Err(AppError::new(ErrorCode::NotThisNode));
     }
-    let void = Action::VoidAfterRollback { keep_api_tokens };
     // Voters that wait for this choice read nothing before it.
-    if ports.consensus.is_rolled_back() {
-        ports.commit(Actor::LocalOperator(node), void.clone()).await?;
-    }
-    ports.current_state().await?;
-    // The fences go first: one that the leader reads after the voiding counts as a new rollback.
+    ports.commit(Actor::LocalOperator(node), Action::VoidAfterRollback { keep_api_tokens }).await?;
     let rebuilt = match rebuild_mirror(ports, Actor::LocalOperator(node), None).await? {
         Err(LegacyError::NotMirrored) => Ok(()),
         result => result,
     };
-    ports.commit(Actor::LocalOperator(node), void).await?;
     Ok(AcceptOutcome { mirror_error: rebuilt.err().map(|error| error.to_string()) })
 }

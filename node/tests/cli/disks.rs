@@ -2,7 +2,9 @@
 
 use crate::program::run;
 use crate::realm::{Realm, until};
+use passquorum_node::realm::position_mark::PositionMark;
 use reqwest::Method;
+use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -75,41 +77,90 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
     assert_eq!(realm.stop().await, 0);
 }
 
-#[tokio::test]
-async fn a_rollback_of_all_voters_is_reported_until_it_is_accepted() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start_with(&folder.path().join("d"), &["--nodes", "1"]).await;
-    let dir = realm.data_dir(1);
-    let status_has = |text: &str| run(&["status", "--dir", &dir]).out.contains(text);
-    let old = folder.path().join("old");
-    realm.kill(1).await;
-    copy(Path::new(&dir), &old);
-    realm.restart(1).await;
-    for number in 0..30 {
-        realm.put(1, "lost", &number.to_string()).await;
-    }
-    realm.kill(1).await;
-    realm.restart(1).await;
-    until("the mirror is written", || async { status_has("mirror current").then_some(()) }).await;
-    realm.kill(1).await;
-    std::fs::remove_dir_all(&dir).unwrap();
-    copy(&old, Path::new(&dir));
-    // By the third start the leader has overwritten the fence.
-    for _ in 0..3 {
-        realm.restart(1).await;
-        until("the rollback is named", || async { status_has("[rolled-back]").then_some(()) }).await;
-        realm.kill(1).await;
-    }
-    realm.restart(1).await;
-    until("it is still named", || async { status_has("[rolled-back]").then_some(()) }).await;
+/// The highest log index among the positions in the demo's directory.
+fn written_index(directory: &Path) -> Option<u64> {
+    let text = std::fs::read_to_string(directory).unwrap();
+    let marks = text.split('"').filter_map(|key| PositionMark::parse(key.strip_prefix("mark ")?));
+    marks.map(|mark| mark.position.id.index).max()
+}
 
-    assert_eq!(run(&["realm", "accept-rollback", "--dir", &dir]).code, 64);
-    let accepted = run(&["realm", "accept-rollback", "--yes", "--dir", &dir]);
-    assert_eq!(accepted.code, 0, "{}", accepted.err);
-    assert_eq!(realm.request(Method::GET, 1, "/api/v1/config", "").await.0, 401);
-    until("the finding ends", || async {
-        (status_has("mirror current") && !status_has("[rolled-back]")).then_some(())
+async fn revert_all_voters(count: u64) {
+    let folder = tempfile::tempdir().unwrap();
+    let mut realm = Realm::start_with(&folder.path().join("d"), &["--nodes", &count.to_string()]).await;
+    let dirs: Vec<_> = (1..=count).map(|id| PathBuf::from(realm.data_dir(id))).collect();
+    let directory = dirs[0].with_file_name("directory.json");
+    let at = |id: u64, line: &str| {
+        let dir = dirs[usize::try_from(id).unwrap() - 1].to_str().unwrap();
+        run(&line.split(' ').chain(["--dir", dir]).collect::<Vec<_>>())
+    };
+    let restart_all = async |realm: &mut Realm, change_disk: fn(&Path)| {
+        for id in 1..=count {
+            realm.kill(id).await;
+        }
+        dirs.iter().for_each(|dir| change_disk(dir));
+        (1..=count).for_each(|id| realm.cluster.launch(id).unwrap());
+    };
+    let await_stop = async |realm: &Realm| {
+        for id in 1..=count {
+            let is_stopped = || at(id, "token list").err.contains("PQ-ROLLED-BACK");
+            until("the voter is stopped", || async { is_stopped().then_some(()) }).await;
+            let (_, refusal) = realm.request(Method::GET, id, "/api/v1/config", "").await;
+            assert!(refusal.contains("PQ-ROLLED-BACK"), "{refusal}");
+        }
+    };
+
+    assert_eq!(at(1, "token create --api --name stolen --scope read").code, 0);
+    restart_all(&mut realm, |dir| copy(dir, &dir.with_extension("old"))).await;
+    until("the realm serves", || async { (at(1, "status --ready").code == 0).then_some(()) }).await;
+    realm.put(1, "lost", "1").await;
+    let status: Value = serde_json::from_str(&at(1, "status --json").out).unwrap();
+    let before =
+        status["members"].as_array().unwrap().iter().filter_map(|node| node["applied"].as_u64()).max();
+    assert_eq!(at(1, "token revoke stolen").code, 0);
+    until("the position is written", || async { (written_index(&directory) > before).then_some(()) }).await;
+
+    restart_all(&mut realm, |dir| {
+        std::fs::remove_dir_all(dir).unwrap();
+        std::fs::rename(dir.with_extension("old"), dir).unwrap();
     })
     .await;
+    await_stop(&realm).await;
+    let with_position = std::fs::read_to_string(&directory).unwrap();
+    let replace_directory = |text: &str| {
+        std::fs::write(directory.with_extension("edited"), text).unwrap();
+        std::fs::rename(directory.with_extension("edited"), &directory).unwrap();
+    };
+    replace_directory(&with_position.replace("passquorum-position:", "other:"));
+    restart_all(&mut realm, |_| {}).await;
+    await_stop(&realm).await;
+    assert_ne!(at(count, "status --check").code, 0);
+
+    assert_eq!(at(count, "realm accept-rollback").code, 64);
+    until("the rollback is accepted", || async {
+        (at(count, "realm accept-rollback --yes").code == 0).then_some(())
+    })
+    .await;
+    assert_eq!(realm.request(Method::GET, count, "/api/v1/config", "").await.0, 401);
+    for id in 1..=count {
+        realm.kill(id).await;
+    }
+    replace_directory(&with_position);
+    (1..=count).for_each(|id| realm.cluster.launch(id).unwrap());
+    let old = with_position.split('"').rfind(|key| key.contains("passquorum-position:")).unwrap();
+    until("the position that came back is replaced", || async {
+        (!std::fs::read_to_string(&directory).unwrap().contains(old)).then_some(())
+    })
+    .await;
+    until("the realm serves", || async { (at(1, "status --ready").code == 0).then_some(()) }).await;
     assert_eq!(realm.stop().await, 0);
+}
+
+#[tokio::test]
+async fn a_single_node_that_was_reverted_waits_until_the_rollback_is_accepted() {
+    revert_all_voters(1).await;
+}
+
+#[tokio::test]
+async fn three_voters_that_were_reverted_wait_until_the_rollback_is_accepted() {
+    revert_all_voters(3).await;
 }

@@ -44,7 +44,7 @@ async fn start_ready(dir: &str) -> Group {
 }
 
 #[tokio::test]
-async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
+async fn a_restore_stops_the_realm_only_on_request_and_until_it_is_resumed() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let mut realm = Realm::start_with(&folder.path().join("realm"), &["--nodes", "1"]).await;
@@ -59,7 +59,7 @@ async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
         (ran, Path::new(&dir).join("store/epoch-mark").exists())
     };
     let (ran, has_mark) = restore("beside", &[]);
-    assert!(ran.code == 0 && !has_mark && ran.err.contains("and restore again, with --replace"), "{ran:?}");
+    assert!(ran.code == 64 && !has_mark && ran.err.contains("--test|--replace"), "{ran:?}");
     let (ran, has_mark) = restore("new", &["--replace"]);
     assert!(ran.code == 1 && !has_mark && ran.err.contains("still leads a majority"), "{ran:?}");
     let (ran, has_mark) = restore("new", &["--replace", "--yes"]);

@@ -106,6 +106,10 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     let one = realm.data_dir(1);
     let three = realm.data_dir(3);
     refused(&run(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", &one]), "running");
+    refused(
+        &run(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", &three]),
+        "still leads a majority",
+    );
     realm.kill(2).await;
     realm.kill(1).await;
 
@@ -131,8 +135,7 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     assert!(audit.contains("RealmRecovered"), "{audit}");
 
     let two = realm.data_dir(2);
-    let warned = run(&["realm", "recover", "--dir", &two]);
-    assert!(warned.code == 64 && warned.err.contains("was recovered already"), "{warned:?}");
+    refused(&run(&["realm", "recover", "--yes-i-accept-data-loss", "--dir", &two]), "was recovered already");
     refused(&run(&["node", "resume", "--dir", &two]), "not stopped by a recovery");
     for _ in 0..2 {
         refused(&realm.run_until_exit(2), "PQ-SUPERSEDED");

@@ -33,6 +33,7 @@ pub mod personal_data;
 pub mod placement;
 mod queries;
 pub mod realm_keys;
+pub mod recovered_codes;
 mod table;
 pub mod ticket;
 pub mod token;
@@ -269,5 +270,8 @@ tables! {
             cell!(Invitation), [WithUser(|user| *user)], Keep;
         user_allowances: UserAllowance(user: KeyedHash) => allowance::UserAllowance,
             cell!(UserAllowance), [WithUser(|user| *user)], Keep;
+        /// A row ends with its user's recovery codes at the latest.
+        recovered_codes: RecoveredCodes(user: KeyedHash) => recovered_codes::CodeStatus,
+            cell!(RecoveredCodes), [When(|status, at| status.is_expired(at))], Rewrite;
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::cluster::error::ClusterStartError;
 use crate::integrity::store;
-use crate::integrity::store::{ExpulsionReason, SupersessionRecord};
+use crate::integrity::store::{ExpulsionReason, RollbackWitness, SupersessionRecord};
 use crate::replication::state_machine::Replica;
 use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{NodeInfo, TypeConfig};
@@ -34,8 +34,8 @@ pub struct RecoveredState {
     pub state: Arc<RealmState>,
     /// The end of the log.
     pub log_end: LogEnd,
-    /// The site learner in which this voter has found entries that it has lost, unless an operator has given them up.
-    pub newer_copy: Option<NodeId>,
+    /// Set if this voter has found that it has lost entries, unless an operator has given them up.
+    pub rollback: Option<RollbackWitness>,
     /// Whether this learner has found that it holds entries that the voters have lost.
     is_ahead: bool,
     pub(super) overrides: AddressOverrides,
@@ -45,7 +45,7 @@ impl RecoveredState {
     #[must_use]
     pub fn from_backup(state: RealmState, log_end: LogEnd) -> Self {
         let overrides = AddressOverrides::default();
-        Self { state: Arc::new(state), log_end, newer_copy: None, is_ahead: false, overrides }
+        Self { state: Arc::new(state), log_end, rollback: None, is_ahead: false, overrides }
     }
 
     /// Whether this copy has acknowledged writes that `other` lacks. Voters that were rolled back go on to later terms, so the
@@ -55,7 +55,7 @@ impl RecoveredState {
         let rank = |copy: &Self| {
             let epoch = copy.state.realm().map(|realm| realm.epoch);
             let is_ahead = copy.is_ahead && copy.state.records_accepted_rollbacks();
-            (epoch, copy.state.rollback_accepted_at(), copy.newer_copy.is_none(), is_ahead, copy.log_end)
+            (epoch, copy.state.rollback_accepted_at(), copy.rollback.is_none(), is_ahead, copy.log_end)
         };
         rank(self) > rank(other)
     }
@@ -121,9 +121,9 @@ pub async fn recover_store(
     // Damage to these records must not prevent a recovery.
     let records = log.records();
     let overrides = store::load_address_overrides(&records).unwrap_or_default();
-    let newer_copy = store::find_newer_copy(&store::load_newer_copies(&records).unwrap_or_default(), &state);
+    let rollback = store::find_witness(&store::load_newer_copies(&records).unwrap_or_default(), &state);
     let is_ahead = store::load_is_ahead(&records).unwrap_or_default();
-    Ok(RecoveredState { state, log_end, newer_copy, is_ahead, overrides })
+    Ok(RecoveredState { state, log_end, rollback, is_ahead, overrides })
 }
 
 /// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `log_end` is the end

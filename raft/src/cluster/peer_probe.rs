@@ -117,7 +117,7 @@ impl Probe {
         let members = members.ok().map(|members| members.latest);
         // A learner takes this request for a breach of the protocol.
         if members.as_ref().is_none_or(|members| members.has_voter(node))
-            && let Ok(ReadIndexResponse::At(_)) =
+            && let Ok(ReadIndexResponse::At(_) | ReadIndexResponse::AtAfterRollback { .. }) =
                 peer.send(PeerRequestKind::ReadIndex, &EmptyMessage, PROBE_TIMEOUT).await
         {
             return serving(ProbeAnswer::Leader, node);

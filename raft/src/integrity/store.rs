@@ -79,13 +79,26 @@ pub(crate) fn load_is_ahead(records: &MemberRecords) -> Result<bool, StoreError>
 /// For each learner that was found ahead, the last accepted rollback that both copies have. A later one is the operator's choice.
 pub(crate) type CommonRollbacks = BTreeMap<NodeId, Option<Timestamp>>;
 
+/// Stands for the directory among the [`CommonRollbacks`]. It comes last, since only a learner has entries that can be kept.
+pub(crate) const DIRECTORY: NodeId = NodeId(u64::MAX);
+
+/// What has shown a voter that it has lost committed entries.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RollbackWitness {
+    /// This site learner holds them.
+    Learner(NodeId),
+    /// The position that a leader has left there names one of them.
+    Directory,
+}
+
 pub(crate) fn load_newer_copies(records: &MemberRecords) -> Result<CommonRollbacks, StoreError> {
     Ok(records.read(NEWER_COPIES_KIND, NEWER_COPIES_NAME)?.unwrap_or_default())
 }
 
-/// A learner whose entries the operator has not given up.
-pub(crate) fn find_newer_copy(found: &CommonRollbacks, state: &RealmState) -> Option<NodeId> {
-    found.iter().find(|(_, common)| state.rollback_accepted_at() <= **common).map(|(node, _)| *node)
+/// A witness of entries that the operator has not given up.
+pub(crate) fn find_witness(found: &CommonRollbacks, state: &RealmState) -> Option<RollbackWitness> {
+    let (node, _) = found.iter().find(|(_, common)| state.rollback_accepted_at() <= **common)?;
+    Some(if *node == DIRECTORY { RollbackWitness::Directory } else { RollbackWitness::Learner(*node) })
 }
 
 /// The node of this epoch, if it has stopped this member and is known.

@@ -151,6 +151,9 @@ impl Member {
         if !self.has_quorum() || self.newer_copies.is_unchecked() {
             return ProposeResponse::NoQuorum;
         }
+        if command.action.relies_on_proof() {
+            self.check_before_proof().await;
+        }
         if self.is_stopped_by_rollback(&command.action) {
             return ProposeResponse::RolledBack;
         }

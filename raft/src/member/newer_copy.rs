@@ -1,39 +1,51 @@
-//! Lets a voter notice that a site learner holds committed entries which the voters have lost. The voter then decides nothing until
-//! an operator has chosen between the two copies: by a recovery on the learner, or by accepting the rollback.
+//! Lets a voter notice that the voters have lost committed entries: a site learner holds them, or the directory has the position
+//! of one. The voter then decides nothing until an operator has chosen: by a recovery on the learner, or by accepting the rollback.
 //!
-//! A voter believes only what it has fetched from the learner's registered address.
+//! A voter believes only what it has fetched from the learner's registered address, and what it or its leader has verified.
 
 use super::rollback::{STOP_IMPACT, choice_advice, exclude_each_other};
-use crate::integrity::store::{CommonRollbacks, find_newer_copy};
+use crate::integrity::store::{CommonRollbacks, DIRECTORY, RollbackWitness, find_witness};
 use crate::member::Member;
 use crate::planted::{self, RaftBug};
 use crate::transport::request::PeerRequestKind;
 use crate::wire::LogPosition;
 use futures::future::join_all;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
-use std::sync::Weak;
+use passquorum_domain::types::time::Timestamp;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{OnceLock, Weak};
 use std::time::Duration;
 use tokio::sync::watch;
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(3);
+/// A proof waits no longer for a silent directory.
+const MAX_CHECK_TIME: Duration = Duration::from_secs(2);
+
+/// What a leader does before it accepts a proof.
+#[async_methods]
+pub trait RollbackCheck: Send + Sync {
+    /// Compares the log with the position in the directory, unless that was done in this term.
+    async fn check_once(&self);
+}
 
 pub(crate) struct NewerCopies {
     found: watch::Sender<CommonRollbacks>,
     /// Set from the start until the learners' first answers are judged, which takes a quorum.
     is_unchecked: AtomicBool,
+    pub(crate) check: OnceLock<Weak<dyn RollbackCheck>>,
 }
 
 impl NewerCopies {
     pub(crate) fn new(found: CommonRollbacks) -> Self {
-        Self { found: watch::Sender::new(found), is_unchecked: AtomicBool::new(true) }
+        Self { found: watch::Sender::new(found), is_unchecked: AtomicBool::new(true), check: OnceLock::new() }
     }
 
     pub(crate) fn is_unchecked(&self) -> bool {
@@ -65,17 +77,52 @@ pub(crate) async fn run(member: Weak<Member>, mut positions: Vec<(NodeId, LogPos
 impl Member {
     /// Whether this voter waits for an operator's choice.
     pub(crate) fn is_rolled_back(&self) -> bool {
-        self.newer_copy().is_some()
+        self.rollback_witness().is_some()
     }
 
-    fn newer_copy(&self) -> Option<NodeId> {
+    fn rollback_witness(&self) -> Option<RollbackWitness> {
         let found = self.newer_copies.found.borrow();
-        if found.is_empty() { None } else { find_newer_copy(&found, &self.state()) }
+        if found.is_empty() { None } else { find_witness(&found, &self.state()) }
     }
 
     /// Whether this action has to wait for the operator's choice.
     pub(crate) fn is_stopped_by_rollback(&self, action: &Action) -> bool {
         self.is_rolled_back() && !matches!(action, Action::VoidAfterRollback { .. })
+    }
+
+    pub(crate) async fn check_before_proof(&self) {
+        if let Some(check) = self.newer_copies.check.get().and_then(Weak::upgrade)
+            && !planted::is_active(RaftBug::ProveBeforeComparison)
+        {
+            drop(timeout(MAX_CHECK_TIME.min(self.tuning.request_timeout / 2), check.check_once()).await);
+        }
+    }
+
+    /// Whether the directory has shown a rollback that waits for the operator.
+    pub(crate) fn is_behind_directory(&self) -> bool {
+        let accepted_at = self.state().rollback_accepted_at();
+        self.newer_copies.found.borrow().get(&DIRECTORY).is_some_and(|common| accepted_at <= *common)
+    }
+
+    /// Stops this voter until an operator accepts a later rollback than `accepted_at`.
+    pub(crate) async fn stop_behind_directory(&self, accepted_at: Option<Timestamp>) {
+        if self.newer_copies.found.borrow().get(&DIRECTORY).is_none_or(|common| *common < accepted_at) {
+            self.record_witness(DIRECTORY, accepted_at).await;
+            self.report_newer_copy();
+        }
+    }
+
+    async fn record_witness(&self, witness: NodeId, common: Option<Timestamp>) {
+        self.newer_copies.found.send_modify(|found| _ = found.insert(witness, common));
+        if let Some(witness) = self.rollback_witness() {
+            tracing::error!(code = %ErrorCode::RolledBack, ?witness, "the voters were rolled back, and have lost entries");
+        }
+        let found = self.newer_copies.found.borrow().clone();
+        if !planted::is_active(RaftBug::ForgetNewerCopy)
+            && let Err(error) = self.integrity.store.save_newer_copies(found).await
+        {
+            tracing::error!(%error, "cannot record that the voters were rolled back");
+        }
     }
 
     /// The answers of the site learners, if this node is a voter.
@@ -106,26 +153,26 @@ impl Member {
         }
         for (node, position) in positions.iter().filter(is_suspect) {
             let common = position.rollback_accepted_at.min(self.state().rollback_accepted_at());
-            self.newer_copies.found.send_modify(|found| _ = found.insert(*node, common));
-            if self.is_rolled_back() {
-                tracing::error!(code = %ErrorCode::RolledBack, %node, "the voters were rolled back: a site learner holds entries that they have lost");
-            }
-            let found = self.newer_copies.found.borrow().clone();
-            if !planted::is_active(RaftBug::ForgetNewerCopy)
-                && let Err(error) = self.integrity.store.save_newer_copies(found).await
-            {
-                tracing::error!(%error, "cannot record that the voters were rolled back");
-            }
+            self.record_witness(*node, common).await;
         }
         true
     }
 
     fn report_newer_copy(&self) {
-        let finding = self.newer_copy().map(|node| {
-            let what = format!("The voters were rolled back: node {node} holds entries that they have lost.");
-            let impact = STOP_IMPACT.to_owned();
-            Finding { impact, ..Finding::new(FindingCode::RolledBack, what, choice_advice(node)) }.on(node)
+        let finding = self.rollback_witness().map(|witness| match witness {
+            RollbackWitness::Learner(node) => {
+                let what = format!("The voters were rolled back: node {node} holds entries that they have lost.");
+                Finding::new(FindingCode::RolledBack, what, choice_advice(node)).on(node)
+            }
+            RollbackWitness::Directory => Finding::new(
+                FindingCode::RolledBack,
+                "The voters were rolled back: the directory has the position of an entry that they have lost.",
+                "If you have a newer copy of the data, stop the voters and run `passquorum realm recover` on that copy, or restore \
+                 a newer backup. Otherwise run `passquorum realm accept-rollback` once, on a voter, and repeat the lost changes.",
+            )
+            .about("directory"),
         });
+        let finding = finding.map(|finding| Finding { impact: STOP_IMPACT.to_owned(), ..finding });
         self.board.set("newer_copy", finding.into_iter().collect());
     }
 }

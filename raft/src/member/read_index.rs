@@ -13,6 +13,7 @@ use passquorum_domain::ports::{LeaderRead, ReadError};
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_storage::PublishedState;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
@@ -135,8 +136,13 @@ impl Member {
 
     async fn wait_for_read_index(&self, deadline: Instant) -> Result<Option<u64>, ReadError> {
         loop {
-            if let ReadIndexResponse::At(index) = self.request_read_index().await {
-                return Ok(index);
+            match self.request_read_index().await {
+                ReadIndexResponse::At(index) => return Ok(index),
+                ReadIndexResponse::AtAfterRollback { index, accepted_at } => {
+                    self.stop_behind_directory(accepted_at).await;
+                    return Ok(index);
+                }
+                ReadIndexResponse::NotHere => {}
             }
             if !self.wait_to_retry(deadline).await {
                 return Err(ReadError::NoQuorum);
@@ -165,9 +171,15 @@ impl Member {
             return ReadIndexResponse::NotHere;
         }
         let Ok(read_index) = self.reads.enqueue() else { return ReadIndexResponse::NotHere };
-        match timeout(ROUND_TIMEOUT, read_index).await {
-            Ok(Ok(Ok(index))) => ReadIndexResponse::At(index),
-            _ => ReadIndexResponse::NotHere,
+        let Ok(Ok(Ok(index))) = timeout(ROUND_TIMEOUT, read_index).await else {
+            return ReadIndexResponse::NotHere;
+        };
+        // Read first: a rollback that is accepted meanwhile must end the follower's stop too.
+        let state = self.state();
+        if state.level() >= FeatureLevel::TWELFTH && self.is_behind_directory() {
+            ReadIndexResponse::AtAfterRollback { index, accepted_at: state.rollback_accepted_at() }
+        } else {
+            ReadIndexResponse::At(index)
         }
     }
 

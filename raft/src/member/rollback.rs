@@ -128,7 +128,7 @@ fn rejoin_advice(node: NodeId) -> String {
 }
 
 /// Whether no log can hold both entries. In one log, leaders only grow with the index.
-pub(super) fn exclude_each_other(one: LogId, other: LogId) -> bool {
+pub(crate) fn exclude_each_other(one: LogId, other: LogId) -> bool {
     let leaders = one.leader_id.cmp(&other.leader_id);
     leaders.is_ne() && leaders != one.index.cmp(&other.index)
 }

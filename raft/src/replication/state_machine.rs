@@ -29,6 +29,8 @@ pub struct Replica {
     /// The encoded bytes of all cells that commands have written since this process started.
     written_bytes: u64,
     checkpoints: CheckpointHistory,
+    /// No later entry has an irreversible action. `None` until an entry follows a snapshot.
+    last_irreversible: Option<u64>,
 }
 
 /// What is known of all cells together.
@@ -65,6 +67,7 @@ impl Replica {
             sums,
             written_bytes: 0,
             checkpoints: CheckpointHistory::for_restored_state(),
+            last_irreversible: None,
         }
     }
 
@@ -75,6 +78,10 @@ impl Replica {
 
     pub(crate) fn written_bytes(&self) -> u64 {
         self.written_bytes
+    }
+
+    pub(crate) fn last_irreversible(&self) -> Option<u64> {
+        self.last_irreversible
     }
 
     pub(crate) fn view(&self) -> &RealmState {
@@ -161,7 +168,13 @@ impl StateMachine for Replica {
         }
         existing.for_each(|(_, removed)| state.remove_cell(removed));
         let checkpoints = CheckpointHistory::for_restored_state();
-        Ok(Self { state: Arc::new(state), sums, written_bytes: self.written_bytes, checkpoints })
+        Ok(Self {
+            state: Arc::new(state),
+            sums,
+            written_bytes: self.written_bytes,
+            checkpoints,
+            last_irreversible: None,
+        })
     }
 
     fn cells(&self) -> Box<dyn Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_> {
@@ -182,8 +195,13 @@ impl StateMachine for Replica {
         let state = Arc::make_mut(&mut self.state);
         let mut outcomes = Vec::with_capacity(batch.0.len());
         let mut touched = BTreeSet::new();
+        let last_irreversible = self.last_irreversible.get_or_insert(position.index.saturating_sub(1));
         for command in batch.0 {
+            let is_irreversible = command.action.is_irreversible();
             let applied = state.apply(command);
+            if is_irreversible && applied.outcome.is_ok() {
+                *last_irreversible = position.index;
+            }
             outcomes.push(applied.outcome);
             touched.extend(applied.touched);
         }

@@ -28,6 +28,7 @@ pub(crate) mod passkey;
 mod phone;
 mod provider;
 mod radius;
+pub mod recovered_codes;
 mod recovery_codes;
 pub(crate) mod revocation;
 pub(crate) mod staff_passcode;

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = لم تعد رموز الاسترداد الخاصة بك تعمل
+registration-codes-void =
+    مرحبًا { $user_name }،
+
+    تمت استعادة هذه الخدمة بعد انقطاع، ولم تعد رموز الاسترداد لحسابك { $account } تعمل. سجّل مرة أخرى باستخدام كلمة المرور، حتى تتمكن من إعادة تعيينها إذا نسيتها:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = سجّل قبل { $deadline }. بعد ذلك ستحتاج إلى رمز وصول مؤقت من مكتب المساعدة.
 registration-location = يمكنك التسجيل بكلمة المرور داخل شبكة مؤسستك فقط. وخارجها تحتاج إلى رمز وصول مؤقت من مكتب المساعدة.
 

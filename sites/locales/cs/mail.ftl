@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Vaše kódy pro obnovení už nefungují
+registration-codes-void =
+    Dobrý den, { $user_name },
+
+    Tato služba byla po výpadku obnovena a kódy pro obnovení k vašemu účtu { $account } už nefungují. Zaregistrujte se znovu pomocí hesla, abyste je mohli resetovat, když je zapomenete:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Zaregistrujte se do { $deadline }. Poté budete potřebovat dočasný přístupový kód od helpdesku.
 registration-location = Heslem se můžete zaregistrovat jen v síti své organizace. Jinde potřebujete dočasný přístupový kód od helpdesku.
 

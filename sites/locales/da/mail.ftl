@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Dine genoprettelseskoder virker ikke længere
+registration-codes-void =
+    Hej { $user_name }
+
+    Tjenesten er blevet gendannet efter et nedbrud, og genoprettelseskoderne til din konto { $account } virker ikke længere. Registrer dig igen med din adgangskode, så du stadig kan nulstille den, hvis du glemmer den:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Registrer dig senest { $deadline }. Derefter skal du bruge en supportkode fra helpdesk.
 registration-location = Du kan kun registrere dig med din adgangskode på din organisations netværk. Andre steder skal du bruge en supportkode fra helpdesk.
 

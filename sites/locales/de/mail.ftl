@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Ihre Wiederherstellungscodes gelten nicht mehr
+registration-codes-void =
+    Guten Tag { $user_name },
+
+    Dieser Dienst wurde nach einem Ausfall wiederhergestellt, und die Wiederherstellungscodes für Ihr Konto { $account } gelten nicht mehr. Registrieren Sie sich mit Ihrem Kennwort erneut, damit Sie es weiterhin zurücksetzen können, wenn Sie es vergessen:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Registrieren Sie sich bis { $deadline }. Danach benötigen Sie einen Zugriffscode vom Helpdesk.
 registration-location = Mit Ihrem Kennwort können Sie sich nur im Netzwerk Ihrer Organisation registrieren. Außerhalb benötigen Sie einen Zugriffscode vom Helpdesk.
 

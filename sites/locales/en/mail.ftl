@@ -298,6 +298,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Your recovery codes no longer work
+registration-codes-void =
+    Hello { $user_name },
+
+    This service was restored after an outage, and the recovery codes of your account { $account } no longer work. Register again with your password, so that you can still reset it if you forget it:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Register by { $deadline }. After that you need a temporary access code from the helpdesk.
 registration-location = You can register with your password only on the company network. Elsewhere you need a temporary access code from the helpdesk.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Sus códigos de recuperación ya no funcionan
+registration-codes-void =
+    Hola, { $user_name }:
+
+    Este servicio se restauró tras una interrupción y los códigos de recuperación de su cuenta { $account } ya no funcionan. Regístrese de nuevo con su contraseña para poder restablecerla si la olvida:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Regístrese antes del { $deadline }. Después necesitará un código de acceso temporal del soporte técnico.
 registration-location = Solo puede registrarse con su contraseña en la red de su organización. Fuera de ella necesita un código de acceso temporal del soporte técnico.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Vos codes de récupération ne fonctionnent plus
+registration-codes-void =
+    Bonjour { $user_name },
+
+    Ce service a été restauré après une panne, et les codes de récupération de votre compte { $account } ne fonctionnent plus. Inscrivez-vous de nouveau avec votre mot de passe, afin de pouvoir le réinitialiser si vous l’oubliez :
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Inscrivez-vous avant le { $deadline }. Ensuite, il vous faudra un code d’accès temporaire fourni par l’assistance.
 registration-location = Vous ne pouvez vous inscrire avec votre mot de passe que sur le réseau de votre organisation. Ailleurs, il vous faut un code d’accès temporaire fourni par l’assistance.
 

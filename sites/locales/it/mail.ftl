@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = I suoi codici di ripristino non funzionano più
+registration-codes-void =
+    Gentile { $user_name },
+
+    Questo servizio è stato ripristinato dopo un guasto e i codici di ripristino del suo account { $account } non funzionano più. Si registri di nuovo con la password, per poterla reimpostare se la dimentica:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Si registri entro il { $deadline }. In seguito le servirà un codice di accesso temporaneo dell’help desk.
 registration-location = Può registrarsi con la password solo nella rete della sua organizzazione. Altrove le serve un codice di accesso temporaneo dell’help desk.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = 回復コードは使用できなくなりました
+registration-codes-void =
+    { $user_name } 様
+
+    このサービスは障害の後に復元されたため、アカウント { $account } の回復コードは使用できなくなりました。パスワードを忘れたときにリセットできるように、パスワードを使ってもう一度登録してください:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = 登録期限は { $deadline } です。期限後は、ヘルプデスクが発行する一時アクセスコードが必要です。
 registration-location = パスワードによる登録は、組織のネットワーク内でのみ行えます。それ以外の場所では、ヘルプデスクが発行する一時アクセスコードが必要です。
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = 복구 코드를 더 이상 사용할 수 없습니다
+registration-codes-void =
+    { $user_name } 님, 안녕하세요.
+
+    장애 후 서비스가 복원되어 { $account } 계정의 복구 코드를 더 이상 사용할 수 없습니다. 암호를 잊어버렸을 때 재설정할 수 있도록 암호로 다시 등록하세요.
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = 등록 기한은 { $deadline }입니다. 그 후에는 헬프데스크에서 발급한 임시 액세스 코드가 필요합니다.
 registration-location = 암호를 사용한 등록은 조직 네트워크에서만 가능합니다. 그 밖의 장소에서는 헬프데스크에서 발급한 임시 액세스 코드가 필요합니다.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Uw herstelcodes werken niet meer
+registration-codes-void =
+    Beste { $user_name },
+
+    Deze dienst is na een storing hersteld en de herstelcodes van uw account { $account } werken niet meer. Registreer u opnieuw met uw wachtwoord, zodat u het opnieuw kunt instellen als u het vergeet:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Registreer u uiterlijk { $deadline }. Daarna hebt u een toegangscode van de helpdesk nodig.
 registration-location = U kunt zich alleen in het netwerk van uw organisatie met uw wachtwoord registreren. Daarbuiten hebt u een toegangscode van de helpdesk nodig.
 

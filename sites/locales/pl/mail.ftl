@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Twoje kody odzyskiwania już nie działają
+registration-codes-void =
+    Dzień dobry, { $user_name },
+
+    Ta usługa została przywrócona po awarii i kody odzyskiwania do Twojego konta { $account } już nie działają. Zarejestruj się ponownie za pomocą hasła, aby móc je zresetować, gdy je zapomnisz:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Zarejestruj się do { $deadline }. Później potrzebny będzie tymczasowy kod dostępu od pomocy technicznej.
 registration-location = Za pomocą hasła możesz zarejestrować się tylko w sieci swojej organizacji. Poza nią potrzebny jest tymczasowy kod dostępu od pomocy technicznej.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Seus códigos de recuperação não funcionam mais
+registration-codes-void =
+    Olá, { $user_name },
+
+    Este serviço foi restaurado após uma falha, e os códigos de recuperação da sua conta { $account } não funcionam mais. Cadastre-se novamente com sua senha, para poder redefini-la se a esquecer:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Cadastre-se até { $deadline }. Depois disso, você precisará de um código de acesso temporário do suporte técnico.
 registration-location = Você só pode se cadastrar com sua senha na rede da sua organização. Fora dela, você precisa de um código de acesso temporário do suporte técnico.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Os seus códigos de recuperação já não funcionam
+registration-codes-void =
+    Olá, { $user_name },
+
+    Este serviço foi restaurado após uma falha e os códigos de recuperação da sua conta { $account } já não funcionam. Registe-se novamente com a sua palavra-passe, para a poder repor caso a esqueça:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Registe-se até { $deadline }. Depois disso, precisará de um código de acesso temporário do suporte técnico.
 registration-location = Só pode registar-se com a sua palavra-passe na rede da sua organização. Fora dela, precisa de um código de acesso temporário do suporte técnico.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = Dina återställningskoder fungerar inte längre
+registration-codes-void =
+    Hej { $user_name }!
+
+    Tjänsten har återställts efter ett avbrott, och återställningskoderna för ditt konto { $account } fungerar inte längre. Registrera dig igen med ditt lösenord, så att du kan återställa det om du glömmer det:
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = Registrera dig senast { $deadline }. Därefter behöver du en supportkod från supporten.
 registration-location = Du kan bara registrera dig med ditt lösenord i din organisations nätverk. På andra platser behöver du en supportkod från supporten.
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = 您的恢复码已失效
+registration-codes-void =
+    { $user_name }，您好：
+
+    此服务在故障后已还原，{ $account } 的恢复码已失效。请使用密码重新注册，以便忘记密码时仍可重置：
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = 请在 { $deadline } 之前注册。此后需要服务台提供的临时访问码。
 registration-location = 您只能在组织的网络内使用密码注册。在其他地方需要服务台提供的临时访问码。
 

@@ -296,6 +296,16 @@ registration-incomplete =
 
     { $organisation }
 
+registration-codes-void-subject = 您的復原碼已失效
+registration-codes-void =
+    { $user_name } 您好：
+
+    此服務在故障後已還原，您的帳戶 { $account } 的復原碼已失效。請使用密碼重新註冊，以便忘記密碼時仍可重設：
+
+    { $site }
+
+    { $organisation }
+
 registration-deadline = 請在 { $deadline } 之前註冊。之後需要服務台提供的臨時存取碼。
 registration-location = 您只能在組織的網路內使用密碼註冊。在其他地方需要服務台提供的臨時存取碼。
 

@@ -269,7 +269,7 @@ async fn passkey_is_bound_to_run_and_realm_sites() {
 }
 
 #[tokio::test]
-async fn a_restored_realm_takes_no_recovery_code_and_keeps_the_other_credentials() {
+async fn voiding_all_recovery_codes_keeps_the_other_credentials() {
     let (world, mut alice) = asking(Factor::RecoveryCode).await;
     let codes = add_codes(&mut alice).await;
     let key = add_app(&world, &mut alice, 0).await;

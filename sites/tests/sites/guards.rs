@@ -12,6 +12,7 @@ mod operators;
 mod other_domains;
 mod passcodes;
 mod policy_audit;
+mod recovered_codes;
 mod revocation;
 mod standing;
 mod thief;

@@ -12,13 +12,13 @@ pub(crate) const ROWS: &[Row] = &[
         name: "the mirror is ahead of the voters",
         rig: Rig::Demo,
         quick: true,
-        code: "rolled-back",
-        remedy: "realm accept-rollback",
+        code: "mirror-failing",
+        remedy: "mirror rebuild",
         ask: &[1, 2],
         resets_work: true,
-        // Appends zeros to the fence's index.
-        cause: |w| Box::pin(edit_fence(w, |fence| format!("{fence}000"))),
-        fix: |w| Box::pin(accept_rollback(w)),
+        // Raises the fence's term.
+        cause: |w| Box::pin(edit_fence(w, |fence| format!("99{fence}"))),
+        fix: |w| Box::pin(async move { drop(w.run(1, &["directory", "mirror", "rebuild"], "").await) }),
     },
     Row {
         name: "the voters are rolled back without the DMZ node",
@@ -31,6 +31,8 @@ pub(crate) const ROWS: &[Row] = &[
         cause: |w| {
             Box::pin(async move {
                 roll_back(w, &VOTERS).await;
+                // With the position of the log, the voters would stop.
+                edit_containers(w, |containers| containers.retain(|name, _| !name.starts_with("mark ")));
                 start(w, &VOTERS).await;
                 w.run(1, &["token", "create", "--role", "voter"], "").await;
             })

@@ -144,9 +144,7 @@ async fn only_changes_of_other_writers_are_reported_as_repairs() {
     world.points.held.lock().unwrap()[0].bindings = vec!["https://other.example/".to_owned()];
     world.pass(TIMING.recheck_interval).await;
     let events: Vec<_> = world.events.try_iter().collect();
-    let [MirrorEvent::Repaired { found: None, .. }, MirrorEvent::Repaired { found: Some(found), .. }] =
-        &events[..]
-    else {
+    let [MirrorRepair { found: None, .. }, MirrorRepair { found: Some(found), .. }] = &events[..] else {
         panic!("{events:?}")
     };
     assert!(found.contains("https://other.example/"), "{found}");

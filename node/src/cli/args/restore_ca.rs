@@ -16,8 +16,8 @@ pub struct RestoreCaArgs {
     /// Its private key: EC P-256, PKCS#8 PEM, mode 0600. The realm stores it encrypted; remove the file afterwards.
     #[arg(long, value_name = "FILE", requires = "authority_cert", conflicts_with = "new_ca")]
     pub authority_key: Option<PathBuf>,
-    /// The backup's CA was stolen: replace the data key at once, turn scheduled backups off, refuse the workflow files that
-    /// the CA signed, and sign the password rules with the new CA, so that agents need new settings.
+    /// The backup's CA was stolen: replace the data key at once, turn scheduled backups off, void all recovery codes, refuse the
+    /// workflow files that the CA signed, and sign the password rules with the new CA, so that agents need new settings.
     #[arg(long, requires = "next_ca")]
     pub stolen: bool,
 }

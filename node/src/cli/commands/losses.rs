@@ -1,17 +1,39 @@
-//! Tells the operator what users lose by `realm recover` or `backup restore`, before either changes anything.
+//! Decides and tells what users lose by `realm recover` or `backup restore`, before either changes anything.
 
 use super::running_realm::RunningRealm;
 use super::{CliError, confirm, eprint_line};
-use crate::cli::args::RestoreArgs;
+use crate::cli::args::{RecoveryCodeArgs, RestoreArgs};
+use crate::keys::keyring::Keyring;
+use crate::realm::epoch;
+use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::apply::UserLosses;
+use passquorum_domain::state::apply::{RecoveryCodeHandling, UserLosses};
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use std::io::{IsTerminal as _, stderr, stdin};
 
-/// `last_entry` is the time of the last change that the state has.
-pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
-    let UserLosses { recovery_codes, only_recovery_codes, passcodes, first_password_links } = losses;
+pub(super) fn choose_code_handling(
+    args: RecoveryCodeArgs,
+    is_stolen: bool,
+    state: &RealmState,
+    keyring: &Keyring,
+) -> Result<RecoveryCodeHandling, CliError> {
+    Ok(if is_stolen || state.has_unresolved_ca_theft() {
+        RecoveryCodeHandling::VoidAfterTheft
+    } else if state.judges_recovery_codes() && !args.void_recovery_codes {
+        RecoveryCodeHandling::Judge
+    } else if args.keep_recovery_codes {
+        let note = keyring.seal(KeyPurpose::AuditDetail, &[], b"Recovery codes were kept.")?;
+        RecoveryCodeHandling::Keep { note }
+    } else {
+        RecoveryCodeHandling::Void
+    })
+}
+
+/// Returns the losses that are certain.
+pub(super) fn print(state: &RealmState, codes: &RecoveryCodeHandling, now: Timestamp) -> UserLosses {
+    let (all, last_entry) = (state.user_losses(now), state.totals().latest);
     let seconds = now.since(last_entry).0 / 1000;
     let days = match seconds / 86_400 {
         0 => String::new(),
@@ -25,17 +47,52 @@ pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
         seconds % 60,
         utc::format(last_entry)
     ));
+    let losses = match codes {
+        RecoveryCodeHandling::Judge | RecoveryCodeHandling::Keep { .. } => {
+            UserLosses { recovery_codes: 0, only_recovery_codes: 0, ..all }
+        }
+        RecoveryCodeHandling::Void | RecoveryCodeHandling::VoidAfterTheft => all,
+    };
     eprint_line(&format!(
-        "Users who lose\n  \
-         their recovery codes: {recovery_codes} ({only_recovery_codes} of them have no app, passkey or phone number)\n  \
-         a temporary access code: {passcodes}\n  \
-         a link for a first password: {first_password_links}"
+        "Users who lose\n  a temporary access code: {}\n  a link for a first password: {}",
+        all.passcodes, all.first_password_links
     ));
-    if recovery_codes > 0 {
-        eprint_line(
-            "The realm does not tell them. Once it runs, invite them to create new codes; this lists them with their \
-             email addresses: passquorum report methods --no-recovery-codes",
-        );
+    eprint_line(&describe_codes(state, codes, all));
+    if let Some(notice) = epoch::describe_raise(state.level()) {
+        eprint_line(&format!("warning: {notice}."));
+    }
+    losses
+}
+
+fn describe_codes(state: &RealmState, codes: &RecoveryCodeHandling, all: UserLosses) -> String {
+    let UserLosses { recovery_codes: count, only_recovery_codes: only, .. } = all;
+    let void = |consequence: &str| {
+        format!(
+            "  their recovery codes: {count} ({only} of them have no app, passkey or phone number)\n{consequence} Once the realm \
+             runs, this lists the users without codes: passquorum report methods --no-recovery-codes"
+        )
+    };
+    match codes {
+        RecoveryCodeHandling::Judge => format!(
+            "Of {count} users with recovery codes, staff lose theirs, and so do those whose password was set after the last entry or \
+             has no date. Codes that were used since then for an unlock or a call work once more, and so do lists that were \
+             replaced or removed. --void-recovery-codes voids all."
+        ),
+        RecoveryCodeHandling::Keep { .. } => format!(
+            "warning: the recovery codes of {count} users stay valid. A code that was used after the last entry works once more, \
+             and so does a list that was replaced or removed since, perhaps because it was stolen."
+        ),
+        RecoveryCodeHandling::Void if state.judges_recovery_codes() => void(
+            "Ordinary users without another method get an email, and may register with their password for 30 days, on the \
+             company network.",
+        ),
+        RecoveryCodeHandling::Void => void(
+            "Below feature level 12 the realm cannot tell which codes were used, and users without another method need a \
+             temporary access code. --keep-recovery-codes keeps all codes, also the used ones.",
+        ),
+        RecoveryCodeHandling::VoidAfterTheft => {
+            void("After a theft, users without another method need a temporary access code.")
+        }
     }
 }
 
@@ -43,21 +100,28 @@ pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
 pub(super) fn confirm_restore(
     args: &RestoreArgs,
     state: &RealmState,
+    codes: &RecoveryCodeHandling,
     running: Option<RunningRealm>,
     now: Timestamp,
 ) -> Result<(), CliError> {
     if args.test {
         return Ok(());
     }
-    print(state.user_losses(now), state.totals().latest, now);
+    print(state, codes, now);
     eprint_line(
         "Users also lose security questions that were saved with a newer data key than the backup has, such as after an \
          earlier restore of this file. Once the realm runs, this lists them: passquorum user migrate-profiles --domain ALIAS --dry-run",
     );
-    eprint_line(if args.replace {
-        "This realm replaces the old one, whose nodes stop when they read its mark in the directory."
+    eprint_line(&match (state.api_tokens().count(), args.keep_api_tokens) {
+        (count, true) => {
+            format!("{count} API tokens stay valid, even if they were revoked after the backup.")
+        }
+        (count, false) => format!("{count} API tokens are revoked."),
+    });
+    eprint_line(if *codes == RecoveryCodeHandling::VoidAfterTheft {
+        "This realm replaces the old one. A stolen CA signs no valid epoch mark, so stop the old nodes yourself."
     } else {
-        "Without --replace or --test, this creates a second live realm: old nodes that still run keep changing accounts."
+        "This realm replaces the old one, whose nodes stop when they read its mark in the directory."
     });
     let has_terminal = stdin().is_terminal() && stderr().is_terminal();
     if let Some(RunningRealm { evidence, .. }) = running {

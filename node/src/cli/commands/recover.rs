@@ -7,27 +7,25 @@
 
 use super::ownership::owned_data_dir;
 use super::running_realm::{self, RunningRealm};
-use super::{CliError, confirm, data_dir, eprint_line, losses, print_line, print_note};
-use crate::cli::args::RecoverArgs;
+use super::{CliError, confirm, data_dir, eprint_line, losses, print_line};
+use crate::cli::args::{RecoverArgs, RecoveryCodeArgs};
 use crate::host::data_dir::DataDir;
 use crate::host::env::NodeEnv;
 use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
 use crate::host::secret_file;
-use crate::keys::certifier::CertificateSubject;
+use crate::keys::certifier::{CertificateSubject, RealmCertifier};
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewTlsKey, NodeKeys};
 use crate::realm::epoch;
 use crate::realm::epoch_mark::{self, EpochMark};
 use crate::server::compose;
-use passquorum_domain::ports::{Vault as _, VaultError};
+use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::apply::{EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
+use passquorum_domain::state::apply::{EpochError, FirstNode, NewEpoch, RecoveryCodeHandling};
 use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::finding_code::FindingCode;
-use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::{LogEnd, ProbeAnswer, RecoveredState, recover_state};
+use passquorum_raft::{LogEnd, ProbeAnswer, RecoveredState, RollbackWitness, recover_state};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
 use std::fs::{DirBuilder, File};
@@ -50,22 +48,28 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let instance = survivor.state.instance(node).cloned();
     let instance =
         instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
-    let objection = find_objection(&data, &survivor, instance.role, &keys, &env).await?;
+    if !instance.is_active() {
+        return Err(EpochError::NoKeyHolder(node).into());
+    }
+    let certifier = epoch::certifier(open_keyring(&survivor.state, &keys, &env)?, &env);
+    check_realm_is_down(&data, &survivor, &keys, &folder, &certifier, &env).await?;
     print_plan(&data, &survivor, &instance);
     let last_entry_at = survivor.state.totals().latest;
-    let losses = print_losses(args, &survivor.state, env.clock.now());
-    for objection in objection.into_iter().chain(describe_rollback(&survivor)) {
-        eprint_line(&format!("warning: {objection}."));
+    // A voter that was rolled back has entries from after those that it has lost.
+    let code_args = match survivor.rollback {
+        Some(_) => RecoveryCodeArgs { void_recovery_codes: true, keep_recovery_codes: false },
+        None => args.codes,
+    };
+    let codes = losses::choose_code_handling(code_args, false, &survivor.state, &certifier.keyring)?;
+    let losses = losses::print(&survivor.state, &codes, env.clock.now());
+    if let Some(witness) = survivor.rollback {
+        eprint_line(&format!("warning: {}.", describe_rollback(witness)));
     }
+    eprint_line(&format!("note: {}.", epoch_mark::describe_effect(&survivor.state)));
     confirm_loss(args, &survivor.state)?;
-    let mark_notice = epoch_mark::describe_effect(&survivor.state);
-    let raise_notice = epoch::describe_raise(survivor.state.level());
-    let summary = recover(&data, &keys, &folder, &env, survivor, &instance, args.keep_recovery_codes).await?;
+    let summary = recover(&data, &folder, &certifier, survivor, &instance, codes).await?;
     last_stop::clear(&data);
     drop(claim);
-    if let Some(notice) = raise_notice {
-        print_note(args.output.json, &notice)?;
-    }
     if args.output.json {
         let result = json!({
             "node": node,
@@ -82,7 +86,6 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
         summary.epoch, summary.index
     ))?;
     print_line(&format!("the previous data is kept in {}", summary.old_data_dir.display()))?;
-    print_line(mark_notice)?;
     print_line(&format!("start it with: {}", data.start_command()))?;
     print_line(
         "then create a token for each other node: passquorum token create --role voter (or site-learner, dmz-learner)",
@@ -139,28 +142,39 @@ async fn check_no_newer_survivor(
     )))
 }
 
-/// Says why not to recover, if the realm runs on a peer. Fails if that forbids a recovery.
-async fn find_objection(
+fn open_keyring(state: &RealmState, keys: &NodeKeys, env: &NodeEnv) -> Result<Arc<Keyring>, VaultError> {
+    let realm = state.realm().ok_or(VaultError::NoKey)?.id;
+    let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
+    let wrap = state.key_wrap(keys.tls.identity.node).ok_or(VaultError::NoKey)?;
+    let keyring = Keyring::empty(Arc::clone(&env.entropy));
+    keyring.load_wrap(&keys.wrap, realm, wrap, sealing)?;
+    Ok(Arc::new(keyring))
+}
+
+/// Fails if a peer shows that the realm runs, since the mark of the new epoch would stop it.
+async fn check_realm_is_down(
     data: &DataDir,
     survivor: &RecoveredState,
-    role: NodeRole,
     keys: &NodeKeys,
+    folder: &KeyFolder,
+    certifier: &RealmCertifier,
     env: &NodeEnv,
-) -> Result<Option<String>, CliError> {
-    let running = match compose::peer_tls(keys) {
-        Ok(tls) => running_realm::probe(survivor, tls, env).await,
-        Err(error) => {
-            eprint_line(&format!("warning: cannot check whether the other nodes run: {error}"));
-            None
-        }
-    };
-    let describe = |RunningRealm { answer, evidence }: &RunningRealm| {
+) -> Result<(), CliError> {
+    // No peer would answer an expired certificate, or that of an interrupted recovery.
+    let is_valid = env.clock.now() < keys.tls.validity.until
+        && survivor.state.realm().is_some_and(|realm| realm.epoch == keys.tls.identity.epoch);
+    let own = compose::peer_tls(keys).ok().filter(|_| is_valid);
+    let tls = own.map_or_else(|| running_realm::certify_probe(survivor, certifier, folder), Ok)?;
+    let describe = |RunningRealm { answer, evidence }| {
         let remedy = match answer {
             ProbeAnswer::Removed => "Run `passquorum node rejoin --force` here",
             ProbeAnswer::NewerEpoch => "Run `passquorum node rejoin` here",
             ProbeAnswer::Leader => "Start this node",
             ProbeAnswer::UnknownCa => {
-                return format!("{evidence}. Check that with `passquorum status` there");
+                return format!(
+                    "{evidence}. If `passquorum status` there shows this realm, run `passquorum node rejoin --force` here. \
+                     Otherwise stop that node, or block its address until the recovery is done"
+                );
             }
         };
         format!(
@@ -168,16 +182,10 @@ async fn find_objection(
              cluster, stop its nodes first"
         )
     };
-    let (proven, unproven) = match running {
-        Some(realm) if realm.answer == ProbeAnswer::UnknownCa => (None, Some(realm)),
-        running => (running, None),
-    };
-    let is_removed = proven.as_ref().is_some_and(|realm| realm.answer == ProbeAnswer::Removed);
-    match proven.as_ref().map(describe).or_else(|| describe_supersession(data)) {
-        Some(objection) if is_removed || role == NodeRole::SiteLearner => {
-            Err(failed(format!("{objection}. Nothing was changed")))
-        }
-        objection => Ok(objection.or_else(|| unproven.as_ref().map(describe))),
+    let running = running_realm::probe(survivor, tls, env).await;
+    match running.map(describe).or_else(|| describe_supersession(data)) {
+        Some(objection) => Err(failed(format!("{objection}. Nothing was changed"))),
+        None => Ok(()),
     }
 }
 
@@ -189,18 +197,25 @@ fn describe_supersession(data: &DataDir) -> Option<String> {
     })
 }
 
-fn describe_rollback(survivor: &RecoveredState) -> Option<String> {
-    survivor.newer_copy.map(|node| {
-        format!(
-            "this voter was rolled back, and node {node} holds entries that it has lost. Recover that node instead. Only if it \
-             is lost, recover here, and then run `passquorum realm accept-rollback`, since revoked API tokens work again"
-        )
-    })
+fn describe_rollback(witness: RollbackWitness) -> String {
+    let advice = match witness {
+        RollbackWitness::Learner(node) => {
+            format!(
+                "node {node} holds entries that it has lost. Recover that node instead, unless it is lost"
+            )
+        }
+        RollbackWitness::Directory => {
+            "has lost entries. Recover a newer copy instead, if you have one".to_owned()
+        }
+    };
+    format!(
+        "this voter was rolled back, and {advice}. A recovery here accepts the rollback, and revokes all API tokens"
+    )
 }
 
 fn format_position(survivor: &RecoveredState) -> String {
     let LogEnd { index, term } = survivor.log_end;
-    let rollback = if survivor.newer_copy.is_some() { ", after a rollback" } else { "" };
+    let rollback = if survivor.rollback.is_some() { ", after a rollback" } else { "" };
     format!("log index {index} in term {term}{rollback}")
 }
 
@@ -235,26 +250,6 @@ fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
     }
 }
 
-fn print_losses(args: &RecoverArgs, state: &RealmState, now: Timestamp) -> UserLosses {
-    let all = state.user_losses(now);
-    let lost = if args.keep_recovery_codes {
-        UserLosses { recovery_codes: 0, only_recovery_codes: 0, ..all }
-    } else {
-        all
-    };
-    losses::print(lost, state.totals().latest, now);
-    if args.keep_recovery_codes {
-        eprint_line(&format!(
-            "warning: the recovery codes of {} users stay valid. A code that was used after the last entry works once more, \
-             and so does a list that was replaced or removed since, perhaps because it was stolen.",
-            all.recovery_codes
-        ));
-    } else if all.recovery_codes > 0 {
-        eprint_line("--keep-recovery-codes keeps the codes, also those that were used after the last entry.");
-    }
-    lost
-}
-
 fn realm_name(state: &RealmState) -> String {
     state.config().map(|config| config.general.organisation.clone()).unwrap_or_default()
 }
@@ -274,36 +269,26 @@ struct RecoverySummary {
 
 async fn recover(
     data: &DataDir,
-    keys: &NodeKeys,
     folder: &KeyFolder,
-    env: &NodeEnv,
+    certifier: &RealmCertifier,
     survivor: RecoveredState,
     instance: &Instance,
-    keep_recovery_codes: bool,
+    codes: RecoveryCodeHandling,
 ) -> Result<RecoverySummary, CliError> {
-    let RecoveredState { state, log_end: position, .. } = survivor;
+    let RecoveredState { state, log_end: position, rollback, .. } = survivor;
     let mut state = RealmState::clone(&state);
-    let (realm, old_epoch) = state.realm().map(|realm| (realm.id, realm.epoch)).ok_or(VaultError::NoKey)?;
-    let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
-    let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
-    keyring.load_wrap(&keys.wrap, realm, state.key_wrap(instance.id).ok_or(VaultError::NoKey)?, sealing)?;
-    let at = env.clock.now();
+    let at = certifier.clock.now();
     let index = position.index;
-    let number = epoch::next_number(old_epoch, at);
+    let number = epoch::next_number(state.realm().ok_or(VaultError::NoKey)?.epoch, at);
     let founder = FirstNode::Recovered(instance.id);
-    let codes = if keep_recovery_codes {
-        RecoveryCodeHandling::Keep {
-            note: keyring.seal(KeyPurpose::AuditDetail, &[], b"Recovery codes were kept.")?,
-        }
-    } else {
-        RecoveryCodeHandling::Void
-    };
     state.begin_epoch_with(NewEpoch { epoch: number, founder, at, index }, codes)?;
+    if rollback.is_some() {
+        state.accept_rollback_as_founder(instance.id, at);
+    }
     let key = NewTlsKey::generate()?;
     let csr = key.signing_request()?;
     let subject = CertificateSubject { role: NodeRole::Voter, ..CertificateSubject::from(instance) };
-    let certifier = epoch::certifier(keyring, env);
-    let mark = EpochMark::sign(&state, &certifier)?;
+    let mark = EpochMark::sign(&state, certifier)?;
     let certified = certifier.sign_for(&state, &subject, &csr)?;
     state.certify_founder(instance.id, certified.expires_at, at)?;
     let pair = key.into_pair(&certified.certificate, folder)?;

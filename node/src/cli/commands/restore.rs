@@ -45,7 +45,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
             "a backup with a history cannot be read from a pipe; save it to a file, and restore that",
         ));
     }
-    let raise_notice = epoch::describe_raise(state.level());
+    let raise_notice = epoch::describe_raise(state.level()).filter(|_| args.test);
 
     let env = NodeEnv::system()?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
@@ -64,7 +64,9 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
             }
         }
     }
-    losses::confirm_restore(&args, &state, running, env.clock.now())?;
+    let codes =
+        losses::choose_code_handling(args.codes, restore_ca::is_stolen(&args.ca, &state), &state, &keyring)?;
+    losses::confirm_restore(&args, &state, &codes, running, env.clock.now())?;
     let history_keys = HistoryKeys::new(Arc::<Keyring>::clone(&keyring));
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let first_node = join::describe_node(&config, &keys);
@@ -74,7 +76,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let founder = FirstNode::Restored { node: first_node.clone(), wrap, api_tokens };
     let at = env.clock.now();
     let number = epoch::next_number(header.epoch, at);
-    let node = state.begin_epoch(NewEpoch { epoch: number, founder, at, index: header.index })?;
+    let node = state.begin_epoch_with(NewEpoch { epoch: number, founder, at, index: header.index }, codes)?;
     let mut notices = restore_ca::choose(&args.ca, &mut state, node, &keys.wrap, &keyring, &env)?;
     if let Some(zone) = config.initial_zone.clone() {
         state.place_founder(node, zone, at);
@@ -139,12 +141,6 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     notices.into_iter().chain(raise_notice.as_deref()).try_for_each(note)?;
     if !args.test {
         note(NEW_KEY_NOTICE)?;
-    }
-    if !args.test && !args.replace {
-        eprint_line(&format!(
-            "warning: this restore does not stop the old realm, so both could change the same accounts. Before you start this \
-             node, stop every old node for good. Or empty {dir} and restore again, with --replace to stop them or --test for a trial."
-        ));
     }
     note(&format!("start it with: {}", config.data.start_command()))?;
     note(if args.test {

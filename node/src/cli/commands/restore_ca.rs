@@ -21,6 +21,10 @@ const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until 
 scheduled backups are off; set them again with a new key: passquorum backup schedule set
 the data key is replaced too; docs/keys.md says what else to change after a theft";
 
+pub(super) fn is_stolen(args: &RestoreCaArgs, state: &RealmState) -> bool {
+    args.stolen || state.ca_rotation().is_some_and(|rotation| rotation.is_stolen)
+}
+
 /// Replaces the CA if the operator asks for that. Returns what the operator must know once the realm is restored.
 pub(super) fn choose(
     args: &RestoreCaArgs,
@@ -38,7 +42,7 @@ pub(super) fn choose(
         None => return check_not_expired(&realm.authority, now).map(|()| vec![SAME_CA_NOTICE]),
     };
     ca.check_usage()?;
-    let is_stolen = args.stolen || state.ca_rotation().is_some_and(|rotation| rotation.is_stolen);
+    let is_stolen = is_stolen(args, state);
     if has_stolen_key(state, pin_of_pem(&ca.certificate)?, is_stolen) {
         return Err(CliError::usage(
             "--authority-key: this is the key of a stolen CA; use a CA with a new key",

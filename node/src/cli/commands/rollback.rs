@@ -29,7 +29,9 @@ pub(super) async fn run(args: AcceptRollbackArgs) -> Result<(), CliError> {
     print_result(
         args.output.json,
         &json!(outcome),
-        &format!("{voided} are void; ask users to make new recovery codes"),
+        &format!(
+            "{voided} are void; to ask users for new recovery codes, list them: passquorum report methods --no-recovery-codes"
+        ),
     )?;
     print_note(
         args.output.json,
@@ -38,7 +40,7 @@ pub(super) async fn run(args: AcceptRollbackArgs) -> Result<(), CliError> {
     match outcome.mirror_error {
         None => Ok(()),
         Some(error) => Err(CliError::unavailable(format!(
-            "the mirror was not rebuilt: {}; correct that, and run this command again",
+            "the mirror was not rebuilt: {}; correct that, and run: passquorum directory mirror rebuild",
             escape_controls(&error)
         ))),
     }

@@ -37,7 +37,7 @@ pub(super) async fn probe(state: &RecoveredState, tls: Arc<PeerTls>, env: &NodeE
     Some(RunningRealm { answer, evidence: escape_controls(&evidence) })
 }
 
-/// A backup has no node's key, so its CA certifies one for the probe. That key is never saved.
+/// For a backup, or a node without a valid certificate: the CA certifies a key for the probe. That key is never saved.
 pub(super) fn certify_probe(
     backup: &RecoveredState,
     certifier: &RealmCertifier,

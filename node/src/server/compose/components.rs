@@ -9,6 +9,7 @@ use crate::background::epoch_watch::EpochWatcher;
 use crate::background::extensions::{NoExtensions, NodeExtensions};
 use crate::background::history::NodeHistory;
 use crate::background::mirror_monitor::MonitoredMirror;
+use crate::background::position_keeper::DirectoryPlaces;
 use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::{WebhookSender, WebhookTiming};
 use crate::breaches::BreachFile;
@@ -196,6 +197,11 @@ impl NodeComponents<'_> {
             directories: Arc::clone(&directories),
             own_mark: EpochMark::load(&self.config.data.store_dir()),
         };
+        let position_places = DirectoryPlaces {
+            consensus: Arc::clone(cluster) as _,
+            directories: Arc::clone(&directories),
+            certifier: Arc::clone(self.certifier),
+        };
         let controllers = self.controller_monitor(Arc::clone(&directories));
         let vault = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
@@ -210,7 +216,7 @@ impl NodeComponents<'_> {
             data_dir: self.config.data.path().to_owned(),
         };
         let local = local.merge(crate::realm::rollback::router(ports.clone()));
-        let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone(), &self.config.data);
+        let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone());
         let webhook_sender = self.webhook_sender(&ports);
         let service_probe = ServiceProbe {
             ports: ports.clone(),
@@ -242,6 +248,7 @@ impl NodeComponents<'_> {
         };
         let leader_tasks = LeaderTasks {
             epoch_watcher,
+            position_places,
             mirror,
             daily,
             prober,

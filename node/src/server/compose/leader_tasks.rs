@@ -9,6 +9,7 @@ use crate::background::email::EmailSender;
 use crate::background::epoch_watch::EpochWatcher;
 use crate::background::history::NodeHistory;
 use crate::background::mirror_monitor::MonitoredMirror;
+use crate::background::position_keeper::{self, DirectoryPlaces};
 use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::WebhookSender;
 use crate::background::{outcome_streaks, rehearsal, site_probe};
@@ -18,6 +19,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites::DailyTasks;
 use passquorum_sites_engine::configuration::{notices, tracking};
+use passquorum_sites_engine::methods::recovered_codes;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::markers::MarkerPublisher;
 use passquorum_sites_engine::self_service::rehearsal::Rehearser;
@@ -47,6 +49,7 @@ impl Duties<'_> {
 pub(super) struct LeaderTasks {
     /// Runs whether or not the node leads.
     pub(super) epoch_watcher: EpochWatcher,
+    pub(super) position_places: DirectoryPlaces,
     pub(super) mirror: MonitoredMirror,
     pub(super) daily: DailyTasks,
     /// Runs whether or not the node leads.
@@ -69,6 +72,7 @@ impl LeaderTasks {
     pub(super) fn spawn(self, duties: &mut Duties<'_>) {
         let Self {
             epoch_watcher,
+            position_places,
             mirror,
             daily,
             prober,
@@ -82,6 +86,8 @@ impl LeaderTasks {
             controllers,
             history,
         } = self;
+        let positions = position_keeper::run(Arc::clone(&epoch_watcher.cluster), position_places);
+        duties.spawn("the position of the log", positions);
         duties.spawn("the epoch marks", epoch_watcher.run());
         duties.spawn("the mirror", mirror.run());
         duties.spawn("the daily tasks", daily.run());
@@ -94,6 +100,7 @@ impl LeaderTasks {
         duties.spawn("the groups and OUs", objects);
         let markers = MarkerPublisher::new(notice_ports.clone()).run();
         duties.spawn("the markers", markers);
+        duties.spawn("the recovery codes", recovered_codes::keep_reviewing(notice_ports.clone()));
         let notices = notices::keep_updated(notice_ports);
         duties.spawn("the notices", notices);
         duties.spawn("the rehearsals", rehearsal::run(rehearser));

@@ -138,6 +138,8 @@ named! {
         InsideOnly = "inside_only",
         /// Until when an invited user's password registers. It adds a paragraph.
         Deadline = "deadline",
+        /// Present if the realm has voided an invited user's recovery codes. It selects another text.
+        CodesVoided = "codes_voided",
     }
 }
 

@@ -37,6 +37,7 @@ mod password;
 mod person;
 mod placement;
 mod radius;
+mod recovered_codes;
 mod removal;
 mod retention;
 mod revocation;
@@ -47,7 +48,8 @@ mod ticket;
 mod user_marks;
 mod webhook;
 
-pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
+pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, UserLosses};
+pub use recovered_codes::RecoveryCodeHandling;
 
 use crate::authentication::email_code::EmailCode;
 use crate::config::{InvalidField, ValidationRules};
@@ -250,6 +252,7 @@ impl<'a> ApplyContext<'a> {
                 self.decide_named_attempt(&attempt, is_correct)
             }
             Action::RecordAllowances(batch) => self.record_allowances(batch),
+            Action::ReviewRecoveryCodes(reviews) => self.review_recovery_codes(reviews),
             Action::RemovePersonalData(person) => {
                 self.remove_personal_data(*person);
                 Ok(CommandEffect::Done)

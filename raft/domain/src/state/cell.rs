@@ -39,6 +39,7 @@ use crate::state::label::{Label, LabelKey};
 use crate::state::offline::{OfflineKeys, StoredResponse};
 use crate::state::placement::Placement;
 use crate::state::realm_keys::RealmKeys;
+use crate::state::recovered_codes::CodeStatus;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
@@ -156,6 +157,7 @@ pub enum CellKey {
     UserAllowance(KeyedHash),
     TypedNames(KeyedHash),
     DomainHistorySince,
+    RecoveredCodes(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -253,6 +255,7 @@ pub enum StateCell {
     UserAllowance(UserAllowance),
     TypedNames(TypedNames),
     DomainHistorySince(Timestamp),
+    RecoveredCodes(CodeStatus),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

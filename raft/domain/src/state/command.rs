@@ -4,6 +4,7 @@
 mod levels;
 mod nodes;
 mod roles;
+mod rollback;
 mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
@@ -41,6 +42,7 @@ use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::personal_data::PersonRemoval;
 use crate::state::placement::PlacementChange;
+use crate::state::recovered_codes::CodeReview;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::state::token::{ApiToken, JoinToken};
 use crate::state::webhook::WebhookStep;
@@ -451,6 +453,7 @@ pub enum Action {
     },
     /// The raise before it has the audit record.
     RecordAllowances(AllowanceBatch),
+    ReviewRecoveryCodes(Vec<(KeyedHash, CodeReview)>),
 }
 
 impl Action {

@@ -29,6 +29,8 @@ mod projection;
 #[cfg(test)]
 mod properties;
 #[cfg(test)]
+mod recovered_codes;
+#[cfg(test)]
 mod restore;
 mod revocation;
 #[cfg(test)]

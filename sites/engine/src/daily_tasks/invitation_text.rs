@@ -23,6 +23,8 @@ pub(super) struct RegistrationNeed {
     factors: FactorStatus,
     /// Whether the user is staff whose first factor takes an administrator's passcode.
     needs_staff_passcode: bool,
+    /// Set if the realm has voided the user's only method.
+    reopened_until: Option<Timestamp>,
     pub(super) needs_work_mailbox: bool,
 }
 
@@ -51,6 +53,7 @@ impl RegistrationNeed {
             gap,
             factors,
             needs_staff_passcode: settings.staff.guards_first_factor() && !staff_factors.is_empty(),
+            reopened_until: state.reopened_registration_end(subject, ports.now()),
             needs_work_mailbox: ability.needs_work_mailbox,
         }))
     }
@@ -79,6 +82,9 @@ impl RegistrationNeed {
                 policy.safeguards.registration_inside_only.then_some(EmailParameter::InsideOnly),
                 deadline.map(Date::last_minute),
             ),
+            FactorStatus::Lost if self.reopened_until.is_some() => {
+                (Some(EmailParameter::CodesVoided), self.reopened_until)
+            }
             _ if policy.accepts_passcodes() => (Some(EmailParameter::NeedsPasscode), None),
             _ => return None,
         };

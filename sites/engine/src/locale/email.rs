@@ -46,6 +46,7 @@ fn add_registration_limits(body: &str, language: &Language, values: &EmailParame
     let limits = [
         (EmailParameter::Deadline, "registration-deadline"),
         (EmailParameter::InsideOnly, "registration-location"),
+        (EmailParameter::CodesVoided, "registration-location"),
     ];
     let limits = limits.into_iter().filter(|(parameter, _)| values.contains(*parameter));
     let mut paragraphs: Vec<_> = body.trim_end().split("\n\n").map(str::to_owned).collect();
@@ -106,9 +107,10 @@ fn lead_button_to_link(body: &str) -> String {
 /// The label of the button in the email with this name.
 fn button_key(name: &str) -> MessageKey {
     match name {
-        "registration-invitation" | "registration-reminder" | "registration-incomplete" => {
-            MessageKey("home-methods")
-        }
+        "registration-invitation"
+        | "registration-reminder"
+        | "registration-incomplete"
+        | "registration-codes-void" => MessageKey("home-methods"),
         "registration-passcode" => MessageKey("passcode-title"),
         "update-invitation" | "update-reminder" => MessageKey("profile-title"),
         "password-expiry" => MessageKey("home-change"),
@@ -224,6 +226,7 @@ pub fn render_email(
         {
             Some("registration-passcode")
         }
+        _ if values.contains(EmailParameter::CodesVoided) => Some("registration-codes-void"),
         _ if values.contains(EmailParameter::HasMethod) => Some("registration-incomplete"),
         _ => None,
     };

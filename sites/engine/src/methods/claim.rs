@@ -2,6 +2,7 @@
 
 use super::MethodOutcome;
 use super::exchanges::ExchangeRunner;
+use super::recovered_codes;
 use super::suspension::METHOD_SUSPENDED;
 use crate::app::App;
 use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, failure, limits};
@@ -251,6 +252,9 @@ impl<'a> IdentityClaim<'a> {
         };
         if state.is_suspended(self.subject, &MethodId::Credential(kind, id)) {
             return self.record_failure(&attempt, field, METHOD_SUSPENDED, [term, failure::SUSPENDED]).await;
+        }
+        if let Some(user) = self.user.filter(|_| kind == CredentialKind::RecoveryCodes) {
+            recovered_codes::judge(ports, self.config, user, self.subject).await?;
         }
         let action = Action::UseCredential { subject: self.subject, id, used };
         match ports.commit_with_id(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await

@@ -16,7 +16,7 @@ use passquorum_domain::types::ids::KeyedHash;
 pub(crate) enum FactorStatus {
     /// Only such a user registers without a factor or a passcode, and may answer the questions that users are moving away from.
     NeverHad,
-    /// The user had one and can use none now. They need a passcode.
+    /// The user had one and can use none now. They need a passcode, unless the realm has just voided their recovery codes.
     Lost,
     /// Never empty.
     Available(Vec<Factor>),

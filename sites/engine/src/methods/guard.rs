@@ -1,8 +1,8 @@
 //! The guard before every change of what proves a user's identity: credentials, answers, private email address and phone number.
 //!
 //! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who ever had a factor gets
-//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts;
-//! a weaker proof never creates a stronger one.
+//! none before they have shown one in this run, or a passcode, unless the realm has voided their only one; where a passkey is demanded
+//! and they have one, no other factor counts; a weaker proof never creates a stronger one.
 
 pub mod decision;
 
@@ -76,6 +76,8 @@ pub(crate) struct RunProofs {
     pub(crate) has_passcode: bool,
     /// Whether these proofs are enough, here and today, for a user who never had a factor.
     pub(crate) may_register_first: bool,
+    /// Whether they include the current password, and the request comes from inside.
+    pub(crate) has_password_inside: bool,
 }
 
 pub(crate) enum GuardDecision {
@@ -129,6 +131,15 @@ async fn read_facts(
     });
     let relies_on_number =
         shown == ShownProof::DirectoryNumber || (shown == ShownProof::Nothing && !number_factors.is_empty());
+    let may_register_first = match status {
+        FactorStatus::NeverHad => proofs.may_register_first,
+        FactorStatus::Lost => {
+            proofs.has_password_inside
+                && !standing.may_be_privileged()
+                && state.reopened_registration_end(subject, claim.app.ports.now()).is_some()
+        }
+        FactorStatus::Available(_) => false,
+    };
     Ok(GuardFacts {
         shown,
         owes_passkey,
@@ -140,7 +151,7 @@ async fn read_facts(
             && method_id::may_write_number(claim.owner(), claim.config).await?,
         needs_passcode: !state.suspended_methods(subject).is_empty()
             || (settings.staff.guards_first_factor() && !staff_factors.is_empty()),
-        may_register_first: status == FactorStatus::NeverHad && proofs.may_register_first,
+        may_register_first,
     })
 }
 

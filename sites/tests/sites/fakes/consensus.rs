@@ -8,13 +8,14 @@ use passquorum_domain::config::{ConfigChange, MirrorSettings};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::*;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::apply::{FirstNode, NewEpoch};
+use passquorum_domain::state::apply::{FirstNode, NewEpoch, RecoveryCodeHandling};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{NodeId, RequestId};
+use passquorum_domain::types::time::Timestamp;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use uuid::Uuid;
@@ -112,12 +113,15 @@ impl FakeConsensus {
         self.configure(ConfigChange::SetGeneral(general));
     }
 
-    /// Starts a new epoch, as a recovery does.
+    /// Starts a new epoch, as a recovery that voids all recovery codes does.
     pub(crate) fn begin_epoch(&self, epoch: u32) {
-        let at = self.state().totals().latest;
+        self.recover(epoch, self.state().totals().latest, RecoveryCodeHandling::Void);
+    }
+
+    pub(crate) fn recover(&self, epoch: u32, at: Timestamp, codes: RecoveryCodeHandling) {
         let new = NewEpoch { epoch, founder: FirstNode::Recovered(NodeId(1)), at, index: 1 };
         let mut state = self.state();
-        state.begin_epoch(new).unwrap();
+        state.begin_epoch_with(new, codes).unwrap();
         self.set_state(state);
     }
 

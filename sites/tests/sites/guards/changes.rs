@@ -103,20 +103,6 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
 }
 
 #[tokio::test]
-async fn voided_recovery_codes_do_not_let_the_password_register_again() {
-    let world = realm();
-    add_codes(&mut open(&world, "register", "alice").await.0).await;
-    world.consensus.begin_epoch(9);
-    let before = credentials(&world);
-    let (mut thief, _) = open(&world, "register", "alice").await;
-    assert_contains(
-        &press(&mut thief, "add-recovery-codes").await,
-        "Ask the helpdesk for a temporary access code",
-    );
-    assert_eq!(credentials(&world), before);
-}
-
-#[tokio::test]
 async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then() {
     let world = realm();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });

@@ -149,6 +149,7 @@ fn an_email_says_what_applies_to_its_reader() {
         (EmailTemplate::RegistrationInvitation, EmailParameter::Deadline, "Register by"),
         (EmailTemplate::RegistrationInvitation, EmailParameter::InsideOnly, "only on the company network"),
         (EmailTemplate::RegistrationInvitation, EmailParameter::HasMethod, "from home"),
+        (EmailTemplate::RegistrationInvitation, EmailParameter::CodesVoided, "no longer work"),
         (EmailTemplate::PasscodeAssigned, EmailParameter::NeedsPasscode, "Helpdesk or Admin site"),
     ] {
         let values =

@@ -158,6 +158,9 @@ impl ApplyContext<'_> {
             }
         }
         self.put_credential(subject, credential);
+        if kind != CredentialKind::PrivateAddress {
+            self.end_reopened_registration(subject);
+        }
         self.audit(AuditEvent::CredentialAdded(kind), Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -191,6 +194,9 @@ impl ApplyContext<'_> {
         let removed = self.state.edit().credentials().remove(&(subject, id)).ok_or(Rejection::NotFound)?;
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
         self.release_method(subject, &(&*removed).into());
+        if removed.kind == CredentialKind::RecoveryCodes {
+            self.state.edit().recovered_codes().remove(&subject);
+        }
         Ok(removed)
     }
 
@@ -211,6 +217,9 @@ impl ApplyContext<'_> {
     ) -> CommandOutcome {
         let existing = self.state.credentials.get(&(subject, id)).ok_or(Rejection::TokenInvalid)?;
         self.check_undisputed(subject, existing)?;
+        if existing.kind == CredentialKind::RecoveryCodes && self.state.code_status(subject).is_some() {
+            return Err(Rejection::TokenInvalid);
+        }
         let next = existing.after_use(usage, self.at).ok_or(Rejection::TokenInvalid)?;
         let kind = next.kind;
         let stays_unused = match kind {
@@ -239,17 +248,7 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// Empties every set of recovery codes. Users see that none is left, and create new ones.
-    pub(super) fn void_recovery_codes(&mut self) {
-        let sets = self.state.credentials.iter().filter(|(_, credential)| !credential.codes.is_empty());
-        for key @ (subject, _) in sets.map(|(key, _)| *key).collect::<Vec<_>>() {
-            if let Some(set) = self.state.credentials.get(&key) {
-                self.put_credential(subject, Credential { codes: Vec::new(), ..Credential::clone(set) });
-            }
-        }
-    }
-
-    fn put_credential(&mut self, subject: KeyedHash, credential: Credential) {
+    pub(super) fn put_credential(&mut self, subject: KeyedHash, credential: Credential) {
         self.state.edit().credentials().insert((subject, credential.id), Arc::new(credential));
     }
 }

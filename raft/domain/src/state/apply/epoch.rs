@@ -3,15 +3,15 @@
 //! voids the same codes and tokens, by a command.
 
 use super::ApplyContext;
-use crate::authentication::credential::CredentialKind;
+use super::recovered_codes::RecoveryCodeHandling;
 use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::command::NewNode;
 use crate::state::instance::{KeyWrap, NodeRole};
 use crate::state::outcome::Rejection;
+use crate::state::recovered_codes::LostPeriod;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
-use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use serde::Serialize;
 
@@ -37,16 +37,6 @@ pub enum ApiTokenHandling {
     Revoke,
     /// They are valid.
     Keep,
-}
-
-/// What happens to recovery codes. The state does not know which were used after its last entry.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum RecoveryCodeHandling {
-    Void,
-    /// They stay valid, and the audit record of the epoch gets this note.
-    Keep {
-        note: Sealed,
-    },
 }
 
 /// How many users lose each thing when an epoch starts.
@@ -97,18 +87,13 @@ impl RealmState {
         self.level >= FeatureLevel::ELEVENTH
     }
 
-    /// What [`Self::begin_epoch`] would take from users.
+    /// What a new epoch would take from users if it voided all recovery codes.
     #[must_use]
     pub fn user_losses(&self, now: Timestamp) -> UserLosses {
         let mut losses = UserLosses::default();
-        for (subject, _) in self.all_credentials().filter(|(_, credential)| !credential.codes.is_empty()) {
+        for subject in self.users_with_codes() {
             losses.recovery_codes += 1;
-            if self
-                .usable_credentials(subject)
-                .all(|credential| credential.kind == CredentialKind::RecoveryCodes)
-            {
-                losses.only_recovery_codes += 1;
-            }
+            losses.only_recovery_codes += usize::from(!self.has_factor_besides_codes(subject));
         }
         for passcode in self.passcodes.values().filter(|passcode| now < passcode.until) {
             match passcode.link {
@@ -125,10 +110,10 @@ impl RealmState {
     /// # Errors
     /// See [`EpochError`].
     pub fn begin_epoch(&mut self, new: NewEpoch) -> Result<NodeId, EpochError> {
-        self.begin_epoch_with(new, RecoveryCodeHandling::Void)
+        self.begin_epoch_with(new, RecoveryCodeHandling::Judge)
     }
 
-    /// Does the same, and may keep the recovery codes.
+    /// Does the same, with a choice about recovery codes.
     ///
     /// # Errors
     /// See [`EpochError`].
@@ -156,14 +141,13 @@ impl RealmState {
             }
         };
         realm.epoch = epoch;
+        // If a clock was wrong, the last entry may be from any time.
+        let from = Some(self.totals.latest).filter(|latest| *latest <= at).unwrap_or_default();
         let mut context = ApplyContext::offline(self, node, at);
         // The lost cluster's clocks may have run ahead. Going back is safe: no node is left to repeat a forgotten
         // request.
         context.rewind_time(at);
-        match codes {
-            RecoveryCodeHandling::Void => context.void_recovery_codes(),
-            RecoveryCodeHandling::Keep { note } => context.detail = Some(note),
-        }
+        context.handle_recovery_codes(codes, LostPeriod { from, until: at });
         context.audit(event, None);
         context.detail = None;
         context.reset_to_founder(node);
@@ -176,6 +160,11 @@ impl RealmState {
         }
         context.raise_to_floor();
         Ok(node)
+    }
+
+    /// Does what [`crate::state::command::Action::VoidAfterRollback`] does, before the epoch's first node starts.
+    pub fn accept_rollback_as_founder(&mut self, node: NodeId, at: Timestamp) {
+        ApplyContext::offline(self, node, at).void_after_rollback(false);
     }
 
     /// Notes the certificate that the founder of an epoch was given, before the epoch's first node starts.
@@ -217,7 +206,7 @@ impl ApplyContext<'_> {
             *self.state.edit().rollback_accepted_at() = Some(at);
         }
         self.void_one_time_secrets();
-        self.void_recovery_codes();
+        self.void_all_recovery_codes();
         if !keep_api_tokens {
             self.revoke_api_tokens();
         }
@@ -241,14 +230,14 @@ impl ApplyContext<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::authentication::credential::Credential;
     use crate::config::RealmConfig;
+    use crate::state::CellKey;
     use crate::state::audit::{Actor, verify_chain};
     use crate::state::command::{Action, AdmitNode, Command, CreateRealm};
     use crate::state::token::{ApiToken, JoinToken};
-    use crate::state::{CellKey, StateCell};
     use crate::types::blob::Blob;
-    use crate::types::ids::{ApiTokenId, CredentialId, JoinTokenId, KeyedHash, RealmId, RequestId};
+    use crate::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, RealmId, RequestId};
+    use crate::types::sealed::Sealed;
     use std::collections::BTreeSet;
     use uuid::Uuid;
 
@@ -442,42 +431,6 @@ mod tests {
         begin(&mut state, 2, FirstNode::Recovered(NodeId(2))).unwrap();
         assert_eq!(alone(&state), [NodeId(2)]);
         assert_eq!(state.instance(NodeId(2)).unwrap().role, NodeRole::Voter);
-    }
-
-    #[test]
-    fn recovery_codes_are_counted_and_then_voided_or_kept() {
-        let sealed = Sealed(Blob::from(&b"sealed"[..]));
-        let mut before = realm();
-        for (user, kind, count) in [
-            (1, CredentialKind::RecoveryCodes, 1),
-            (2, CredentialKind::RecoveryCodes, 2),
-            (2, CredentialKind::App, 0),
-        ] {
-            let id = CredentialId(Uuid::from_u128(count as u128));
-            let codes = vec![KeyedHash([9; 32]); count];
-            let credential = Credential {
-                id,
-                kind,
-                content: sealed.clone(),
-                added: Timestamp(9),
-                last_used: None,
-                counter: 0,
-                drift: 0,
-                codes,
-            };
-            let key = CellKey::Credential(KeyedHash([user; 32]), id);
-            before.restore_cell(key, StateCell::Credential(credential)).unwrap();
-        }
-        let at = Timestamp(50);
-        let codes = UserLosses { recovery_codes: 2, only_recovery_codes: 1, ..UserLosses::default() };
-        assert_eq!(before.user_losses(at), UserLosses { passcodes: 1, ..codes });
-        let new = NewEpoch { epoch: 2, founder: FirstNode::Recovered(NodeId(2)), at, index: 77 };
-        let mut kept = before.clone();
-        kept.begin_epoch_with(new.clone(), RecoveryCodeHandling::Keep { note: sealed }).unwrap();
-        assert_eq!(kept.user_losses(at), codes);
-        assert_eq!(kept.audit().filter(|record| record.detail.is_some()).count(), 1);
-        before.begin_epoch(new).unwrap();
-        assert_eq!(before.user_losses(at), UserLosses::default());
     }
 
     #[test]

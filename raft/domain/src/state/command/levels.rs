@@ -31,6 +31,7 @@ impl Action {
             Self::CountNamedAttempt(_) | Self::DecideNamedAttempt { .. } | Self::RecordAllowances(_) => {
                 FeatureLevel::TWELFTH
             }
+            Self::ReviewRecoveryCodes(_) => FeatureLevel::TWELFTH,
             _ => FeatureLevel::FLOOR,
         }
     }

@@ -37,6 +37,7 @@ impl Action {
                     | Self::RemoveCredential { .. }
                     | Self::ChangeCredential { .. }
                     | Self::UseCredential { .. }
+                    | Self::ReviewRecoveryCodes(_)
                     | Self::BeginExchange { .. }
                     | Self::EndExchange { .. }
                     | Self::RememberPasswords { .. }

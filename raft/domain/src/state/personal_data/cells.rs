@@ -50,6 +50,7 @@ impl RealmState {
             user_allowances,
             // Place::Methods, through an accessor.
             credentials: _,
+            recovered_codes: _,
             // Place::AuditWindow
             audit: _,
             // Place::Pseudonyms

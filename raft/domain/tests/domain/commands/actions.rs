@@ -29,6 +29,7 @@ use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::state::placement::PlacementChange;
+use passquorum_domain::state::recovered_codes::CodeReview;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiToken, JoinToken};
 use passquorum_domain::state::webhook::{WebhookError, WebhookStep};
@@ -253,6 +254,7 @@ impl Draw<'_> {
                 ..PersonRemoval::new(subject, self.removal())
             })),
             VoidAfterRollback { keep_api_tokens: self.flag() },
+            ReviewRecoveryCodes(vec![(subject, one_of!(self, CodeReview: Keep, Void, Notify(None), EndRegistration))]),
 
             AssignPasscode { subject, secret, life },
             IssuePasscode { subject, secret, life, password: PasswordDate { set: self.maybe(self.at) } },

@@ -25,7 +25,7 @@ pub struct GuardFacts {
     /// Whether anybody with the user's password could replace that number.
     pub may_write_number: bool,
     pub needs_passcode: bool,
-    /// The user never had a factor, and may register one here and today.
+    /// The user never had a factor, or the realm has voided their only one, and they may register one here and today.
     pub may_register_first: bool,
 }
 
