@@ -19,7 +19,7 @@ pub enum InjectedBug {
 }
 
 impl InjectedBug {
-    pub const ALL: [(&'static str, Self); 41] = [
+    pub const ALL: [(&'static str, Self); 43] = [
         ("ack-before-flush", Self::Storage(storage::StorageBug::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::StorageBug::SkipVoteFlush)),
@@ -60,6 +60,8 @@ impl InjectedBug {
         ("ignore-recovered-learner", Self::Raft(raft::RaftBug::IgnoreRecoveredLearner)),
         ("follow-leader-without-quorum", Self::Raft(raft::RaftBug::FollowLeaderWithoutQuorum)),
         ("forget-newer-copy", Self::Raft(raft::RaftBug::ForgetNewerCopy)),
+        ("compare-only-index", Self::Raft(raft::RaftBug::CompareOnlyIndex)),
+        ("prove-before-comparison", Self::Raft(raft::RaftBug::ProveBeforeComparison)),
         ("drop-ca-early", Self::Domain(domain::PlantedBug::DropCaEarly)),
     ];
 

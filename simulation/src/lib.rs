@@ -38,6 +38,7 @@ pub mod monitor;
 pub mod net;
 pub mod operations;
 pub mod phases;
+pub mod positions;
 pub mod revisions;
 pub mod rogue;
 pub mod runner;

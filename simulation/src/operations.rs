@@ -8,6 +8,7 @@ mod liveness;
 mod mark;
 mod operator;
 mod recover;
+mod revert;
 mod roles;
 mod rollback;
 mod rotate_ca;
@@ -24,7 +25,7 @@ use operator::RealmOperator;
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
-use passquorum_node::background::handover;
+use passquorum_node::background::{handover, position_keeper};
 use passquorum_node::keys::renewal::follower::follow_realm;
 use std::sync::Arc;
 use std::time::Duration;
@@ -41,6 +42,7 @@ impl Workload for BackgroundTasks {
             let ca = Arc::clone(&ports.ca);
             if ports.role.holds_keys() {
                 tokio::spawn(handover::run(Arc::clone(&cluster)));
+                tokio::spawn(position_keeper::run(Arc::clone(&cluster), ports.positions.clone()));
             }
             let reporter = Arc::clone(&cluster);
             tokio::spawn(async move { reporter.exchange_health().await });
@@ -83,6 +85,7 @@ pub(crate) async fn perform(
         RealmOperation::RotateCa => rotate_ca::run(&mut operator).await?,
         RealmOperation::Liveness => liveness::run(&mut operator).await?,
         RealmOperation::Rollback => rollback::run(&mut operator).await?,
+        RealmOperation::Revert => revert::run(&mut operator).await?,
     }
     Ok(operator.clients)
 }

@@ -46,6 +46,7 @@ pub enum RealmOperation {
     RotateCa,
     Liveness,
     Rollback,
+    Revert,
 }
 
 impl RealmOperation {
@@ -75,6 +76,9 @@ impl RealmOperation {
             InjectedBug::Raft(RaftBug::ForgetEpochMark) => Some(Self::Mark),
             InjectedBug::Raft(RaftBug::FollowLeaderWithoutQuorum) => Some(Self::Liveness),
             InjectedBug::Raft(RaftBug::ForgetNewerCopy) => Some(Self::Rollback),
+            InjectedBug::Raft(RaftBug::CompareOnlyIndex | RaftBug::ProveBeforeComparison) => {
+                Some(Self::Revert)
+            }
             InjectedBug::Domain(PlantedBug::DropCaEarly) => Some(Self::RotateCa),
             _ => None,
         }
@@ -180,6 +184,17 @@ impl Scenario {
                 (plan.voters, plan.learners.0) = (pattern.voters, false);
             }
         }
+        let mut faults = vec![FaultKind::Crash, FaultKind::Partition];
+        if operation == RealmOperation::Revert {
+            plan.voters = if seed.is_multiple_of(2) { 1 } else { 3 };
+            plan.learners = (false, false);
+            plan.tick = Duration::from_millis(10);
+            // A step repeats its command, whose time would stay wrong.
+            faults = plan.faults.iter().copied().filter(|kind| *kind != FaultKind::WrongClock).collect();
+            if plan.catches_up_after_revert() {
+                plan.tuning.keep_entries = 1000;
+            }
+        }
         Self {
             operation: Some(operation),
             voters: if has_one_voter { 1 } else { plan.voters },
@@ -193,9 +208,14 @@ impl Scenario {
             rogues: false,
             mirror: false,
             blackout_after: None,
-            faults: vec![FaultKind::Crash, FaultKind::Partition],
+            faults,
             ..plan
         }
+    }
+
+    /// Whether reverted voters write beyond the position before they can read it. They notice it as long as the log is not purged.
+    pub(crate) fn catches_up_after_revert(&self) -> bool {
+        self.seed % 4 < 2
     }
 
     /// The plan with every fault, the clients, the clerks and the mirror on, and without the safeguards.

@@ -10,6 +10,7 @@ use crate::injected_bug::InjectedBug;
 use crate::invariant::{InvariantError, commit_durable, no_panic};
 use crate::mirror::MirrorWorkload;
 use crate::monitor::InvariantMonitor;
+use crate::positions::PositionDirectory;
 use crate::scenario::Scenario;
 use crate::trace::{Trace, TraceEvent};
 use crate::{history_checker, phases, time};
@@ -74,6 +75,7 @@ fn step_through(
         trace: Arc::clone(trace),
         watch: Arc::clone(watch),
         controller,
+        positions: PositionDirectory::default(),
         guests,
     });
     let stage = Arc::new(SimContext::new(plan.clone(), surroundings));

@@ -11,6 +11,7 @@ use crate::credentials::{MemoryKeyFolder, ProcessCredentials};
 use crate::invariant::InvariantError;
 use crate::monitor;
 use crate::net::SimulatedNet;
+use crate::positions::PositionDirectory;
 use crate::time::{NodeClock, SeededEntropy};
 use crate::trace::{Trace, TraceEventKind};
 use futures::future::BoxFuture;
@@ -39,6 +40,7 @@ pub struct SimPorts {
     pub entropy: Arc<dyn Entropy>,
     pub credentials: ProcessCredentials,
     pub ca: Arc<SimulatedCa>,
+    pub positions: PositionDirectory,
 }
 
 /// A part of the simulation that runs on each node, as long as its process does.
@@ -79,6 +81,7 @@ pub struct SimEnvironment {
     pub watch: Arc<monitor::InvariantMonitor>,
     /// The domain controller with the realm's mirror.
     pub controller: Arc<MirrorController>,
+    pub positions: PositionDirectory,
     pub guests: Vec<Arc<dyn Workload>>,
 }
 
@@ -254,6 +257,7 @@ impl SimulatedNode {
             entropy: Arc::clone(&self.entropy) as Arc<dyn Entropy>,
             credentials,
             ca: Arc::clone(&self.surroundings.ca),
+            positions: self.surroundings.positions.clone(),
         };
         tokio::spawn(monitor::follow(
             Arc::clone(&cluster),

@@ -85,7 +85,7 @@ async fn write_newer(
     Ok(())
 }
 
-async fn switch_power(
+pub(super) async fn switch_power(
     operator: &RealmOperator,
     nodes: &[Arc<SimulatedNode>],
     order: fn(NodeId) -> FaultOrder,

@@ -65,3 +65,9 @@ fn the_newer_copy_wins_until_the_operator_chooses() {
     let output = simulate(&["--operation", "rollback", "--keep-going", "--seeds", "0..12"]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
+
+#[test]
+fn no_code_works_twice_after_all_voters_are_reverted() {
+    let output = simulate(&["--operation", "revert", "--keep-going", "--seeds", "0..12"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}

@@ -50,6 +50,7 @@ caught! {
     bulk_skips_user: "bulk-exact", 2, "--unmixed";
     challenge_of_any_run: "factor-once", 1966, "--unmixed";
     code_of_any_run: "code-in-its-run", 4949, "--unmixed";
+    compare_only_index: "code-once-after-revert", 0;
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
     demote_keeps_vote: "membership", 0;
@@ -70,6 +71,7 @@ caught! {
     no_request_dedup: "at-most-once", 1080, "--unmixed";
     panic_in_request: "no-panic", 0;
     promote_learner: "learners-refused", 0, "--unmixed";
+    prove_before_comparison: "code-once-after-revert", 0;
     read_without_read_index: "linearizability", 1221, "--unmixed";
     repeat_exchange: "asked-once", 1958, "--unmixed";
     replay_ticket: "one-change-per-ticket", 1958, "--unmixed";
