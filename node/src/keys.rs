@@ -1,6 +1,7 @@
 //! Keys and certificates: the first keys of a realm, its key ring, key rotation and CA; the node's own keys
 //! and the renewal of its certificates; tokens; and files that are sealed for a recipient.
 
+pub(crate) mod backup_key;
 pub mod bootstrap;
 pub mod ca;
 pub mod certifier;

@@ -1,6 +1,7 @@
 //! The embedded store: one SQLite file of one node. Notes and users are encrypted in it.
 
 mod file;
+mod pending;
 mod tables;
 
 use crate::keys::HistoryKeys;
@@ -9,7 +10,7 @@ use crate::store::{HistoryStore, Result};
 use file::SqliteError;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
-    CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+    CensusUser, FullRecord, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
 use passquorum_domain::ports::history_admin::StoreExtent;
 use passquorum_domain::types::ids::KeyedHash;
@@ -114,6 +115,13 @@ impl HistoryStore for EmbeddedStore {
 
     async fn rows_after(&self, after: i64, limit: usize) -> Result<Vec<EntryRow>> {
         self.with_tables(move |tables| tables.rows_after(after, limit)).await
+    }
+
+    async fn pending_after(&self, after: u64, limit: usize) -> Result<Vec<FullRecord>> {
+        self.with_tables(move |tables| {
+            tables.select_pending("WHERE seq > ?1 ORDER BY seq LIMIT ?2", [to_i64(after), to_i64(limit)])
+        })
+        .await
     }
 
     async fn start_mark(&self) -> Result<Option<Vec<u8>>> {

@@ -2,7 +2,7 @@
 
 use crate::row::{EntryRow, StoreHead};
 use crate::store::HistoryStore;
-use passquorum_domain::ports::history::CensusUser;
+use passquorum_domain::ports::history::{CensusUser, FullRecord};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use serde::de::DeserializeOwned;
@@ -18,6 +18,7 @@ enum HistoryCopyRequest {
     EntriesAfter(Option<StoreHead>),
     UsersAfter(Option<KeyedHash>),
     CensusSummary,
+    PendingAfter(u64),
 }
 
 /// Enough of a store's census to tell that another store's differs.
@@ -48,6 +49,9 @@ pub async fn handle_request(store: &dyn HistoryStore, request: &[u8]) -> Option<
             encode_items(&store.rows_after_head(head, MAX_RESPONSE_ITEMS).await.ok()?)
         }
         HistoryCopyRequest::CensusSummary => encode_items(&[CensusSummary::read(store).await?]),
+        HistoryCopyRequest::PendingAfter(seq) => {
+            encode_items(&store.pending_after(seq, MAX_RESPONSE_ITEMS).await.ok()?)
+        }
         HistoryCopyRequest::UsersAfter(subject) => {
             encode_items(&store.users_after(subject, MAX_RESPONSE_ITEMS).await.ok()?)
         }
@@ -74,6 +78,14 @@ where
     F: Future<Output = Option<Vec<u8>>>,
 {
     decode_items(&send(serde_json::to_vec(&HistoryCopyRequest::UsersAfter(after)).ok()?).await?)
+}
+
+/// Asks for the records after a number that the store keeps whole for webhooks.
+pub async fn fetch_pending<F>(after: u64, send: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<FullRecord>>
+where
+    F: Future<Output = Option<Vec<u8>>>,
+{
+    decode_items(&send(serde_json::to_vec(&HistoryCopyRequest::PendingAfter(after)).ok()?).await?)
 }
 
 fn encode_items(items: &[impl Serialize]) -> Option<Vec<u8>> {

@@ -3,7 +3,7 @@
 use crate::row::{EntryRow, StoreHead};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
-    CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+    CensusUser, FullRecord, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
 use passquorum_domain::ports::history_admin::StoreExtent;
 use passquorum_domain::types::ids::KeyedHash;
@@ -33,6 +33,11 @@ pub trait HistoryStore: Send + Sync {
 
     /// The rows after a place, oldest first.
     async fn rows_after(&self, after: i64, limit: usize) -> Result<Vec<EntryRow>>;
+
+    /// The records after a number that it keeps whole for webhooks, oldest first. Only an embedded store has any.
+    async fn pending_after(&self, _after: u64, _limit: usize) -> Result<Vec<FullRecord>> {
+        Ok(Vec::new())
+    }
 
     /// The keyed hash that says why the store begins where it does.
     async fn start_mark(&self) -> Result<Option<Vec<u8>>>;

@@ -8,6 +8,7 @@
 
 mod contents;
 mod folder;
+pub(crate) mod key_routes;
 mod paced_file;
 mod portable;
 mod scheduler;
@@ -18,8 +19,35 @@ pub use contents::{Backup, BackupManifest, SectionDigest};
 pub(crate) use scheduler::BackupScheduler;
 pub use source::RealmBackups;
 
+use passquorum_domain::state::backups::BackupSchedule;
+use passquorum_domain::types::ids::NodeId;
+use rustix::fs::{Access, access};
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The path of a schedule's folder on this host. The default lies beside the data directory. Where the node may not write
+/// there, as under systemd or in a container with another `--dir`, it is the folder that those provide.
+pub(crate) fn resolve_folder(folder: &str, data_dir: &Path) -> PathBuf {
+    if !folder.is_empty() {
+        return folder.into();
+    }
+    let mut beside = data_dir.components().collect::<PathBuf>().into_os_string();
+    beside.push("-backups");
+    let beside = PathBuf::from(beside);
+    let package = Path::new(BackupSchedule::PACKAGE_FOLDER);
+    let is_writable = |path: &Path| access(path, Access::WRITE_OK).is_ok();
+    if beside.ancestors().take(2).any(is_writable) || !is_writable(package) {
+        beside
+    } else {
+        package.to_owned()
+    }
+}
+
+/// Creates a node's part of a folder, and checks that the node can write there.
+pub(crate) fn test_folder(parent: &Path, node: NodeId, data_dir: &Path) -> Result<(), String> {
+    let result = folder::BackupFolder::new(parent, node).create(data_dir);
+    result.map_err(|error| format!("node {node} cannot write to {}: {error}", parent.display()))
+}
 
 /// Follows links. The folder need not exist yet.
 pub(crate) fn is_inside(folder: &Path, data_dir: &Path) -> io::Result<bool> {

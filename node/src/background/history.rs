@@ -6,6 +6,7 @@ mod admin;
 mod census;
 pub mod fill;
 mod maintenance;
+mod pending;
 mod scrub;
 
 use crate::host::data_dir::DataDir;
@@ -25,10 +26,12 @@ use passquorum_history::{
     copy_entries, peer,
 };
 use passquorum_raft::{Cluster, HistorySource};
+use passquorum_sites_engine::audit::siem;
+pub(crate) use pending::PendingRecords;
 use rustls::RootCertStore;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 type Result<T> = std::result::Result<T, HistoryError>;
 
@@ -140,7 +143,27 @@ impl NodeHistory {
     pub(crate) async fn export(&self, last_hash: ChainHash) -> Result<HistoryExport> {
         self.catch_up().await?;
         let database = self.database()?.map(|database| database as Arc<dyn HistoryStore>);
+        if let Some(database) = &database {
+            database.head().await?;
+        }
         Ok(HistoryExport::new(Arc::<EmbeddedStore>::clone(&self.embedded), database, last_hash))
+    }
+
+    /// Waits while a new node copies the history from the voters, however long that takes.
+    pub(crate) async fn wait_until_copied(&self) {
+        loop {
+            match self.fill_batch().await {
+                Ok(FillProgress::More) => {}
+                Ok(FillProgress::Waiting) => sleep(maintenance::POLL_INTERVAL).await,
+                Ok(FillProgress::Done) | Err(_) => return,
+            }
+        }
+    }
+
+    async fn fill_batch(&self) -> Result<FillProgress> {
+        let progress = self.filler.fill_batch().await?;
+        self.embedded.keep_pending(self.cluster.local_state(), siem::related_node).await?;
+        Ok(progress)
     }
 
     fn shows_names(&self) -> bool {
@@ -158,7 +181,7 @@ impl NodeHistory {
     async fn catch_up(&self) -> Result<()> {
         let filled = async {
             loop {
-                match self.filler.fill_batch().await? {
+                match self.fill_batch().await? {
                     FillProgress::More => {}
                     FillProgress::Done => return Ok(true),
                     FillProgress::Waiting => return Ok(false),

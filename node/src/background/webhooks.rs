@@ -12,16 +12,19 @@
 //! A webhook's fault is in the state, so that every node shows it and the next leader knows that it is not new.
 
 mod authorization;
+mod batch;
 mod body;
 mod finding;
 mod message;
 mod removal;
 mod syslog;
+mod target;
 
-use crate::config::OutgoingProxy;
-use crate::http::client::{self, HttpEndpoint, SendError, TrustError};
+use super::history::PendingRecords;
+use crate::http::client::{SendError, TrustError};
 use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
+use batch::OutgoingBatch;
 use finding::WebhookFinding;
 use http::{StatusCode, header};
 use message::WebhookMessage;
@@ -30,22 +33,20 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::state::webhook::{WebhookBatch, WebhookError, WebhookProgress, WebhookStep};
+use passquorum_domain::state::webhook::{WebhookError, WebhookProgress, WebhookStep};
 use passquorum_domain::types::ids::{NodeId, RequestId, WebhookId};
-use passquorum_domain::webhook::{ReceiverUrl, Webhook};
-use passquorum_factors::oauth::{AccessTokenCache, AccessTokenError};
+use passquorum_domain::webhook::Webhook;
+use passquorum_factors::oauth::AccessTokenError;
 use passquorum_sites_engine::profiles::logon_names::LogonNames;
-use rustls::RootCertStore;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use syslog::SyslogServer;
+use target::WebhookTarget;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
-/// Records that the webhook does not want are skipped in one step of at least this many. The audit window holds ten
-/// times as many.
+/// Records that the webhook does not want are skipped in one step of at least this many.
 const MIN_SKIPPED_RECORDS: u64 = 1_000;
 
 #[derive(Debug, Clone, Copy)]
@@ -149,47 +150,9 @@ pub(crate) struct WebhookSender {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) entropy: Arc<dyn Entropy>,
     pub(crate) names: Arc<dyn LogonNames>,
+    pub(crate) history: Arc<dyn PendingRecords>,
     pub(crate) services: NetworkServices,
     pub(crate) timing: WebhookTiming,
-}
-
-/// A receiver, with the CAs that may sign its certificate.
-enum WebhookTarget {
-    /// A failure drops it with its token, so the next attempt gets a new one.
-    Http {
-        server: HttpEndpoint,
-        authority: String,
-        path: String,
-        tokens: AccessTokenCache,
-    },
-    Syslog(SyslogServer),
-}
-
-impl WebhookTarget {
-    fn for_webhook(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, WebhookSendError> {
-        let host = webhook.url.host();
-        let port = webhook.url.port();
-        Ok(match &webhook.url {
-            ReceiverUrl::Http(url) => {
-                let server = HttpEndpoint::new(
-                    host,
-                    port,
-                    url.is_secure().then(|| trusted_roots(webhook)).transpose()?,
-                )?;
-                let authority = url.authority().to_owned();
-                let tokens = AccessTokenCache::default();
-                Self::Http { server: server.with_proxy(proxy), authority, path: url.path(), tokens }
-            }
-            ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted_roots(webhook)?)?),
-        })
-    }
-}
-
-fn trusted_roots(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
-    match webhook.authorities.trim() {
-        "" => client::system_roots(),
-        pem => client::parse_roots(pem.as_bytes()),
-    }
 }
 
 /// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `last_seq`.
@@ -344,20 +307,21 @@ impl WebhookSender {
         if !configured_webhooks(&read.state).contains(webhook) {
             return NextSend::Soon;
         }
-        let (Some(batch), Some(progress), Some(realm)) = (
-            read.state.next_batch(webhook, until),
-            read.state.webhook_progress(webhook.id),
-            read.state.realm(),
-        ) else {
+        let (Some(progress), Some(realm)) = (read.state.webhook_progress(webhook.id), read.state.realm())
+        else {
             return NextSend::OnNewRecords;
         };
+        let Some(batch) = self.batch_after(&read.state, webhook, progress.position, until).await else {
+            return NextSend::OnNewRecords;
+        };
+        let next = if batch.has_more { NextSend::Immediately } else { NextSend::OnNewRecords };
         let from = batch.after;
         let to = batch.to;
         if batch.is_empty() {
-            if to.saturating_sub(from) >= MIN_SKIPPED_RECORDS {
+            if batch.has_more || to.saturating_sub(from) >= MIN_SKIPPED_RECORDS {
                 self.commit_step(webhook, from, WebhookStep::Skipped { to }).await;
             }
-            return NextSend::OnNewRecords;
+            return next;
         }
         if progress.is_suspended(self.clock.now()) {
             self.record_failure(webhook, progress, &WebhookSendError::Quarantined, false).await;
@@ -372,11 +336,7 @@ impl WebhookSender {
                 if progress.current_failure().is_some() {
                     tracing::info!(webhook = webhook.name, "a webhook accepts messages again");
                 }
-                if batch.records.len() == WebhookBatch::MAX_RECORDS {
-                    NextSend::Immediately
-                } else {
-                    NextSend::OnNewRecords
-                }
+                next
             }
             Err(error) => {
                 self.record_failure(webhook, progress, &error, true).await;
@@ -391,11 +351,15 @@ impl WebhookSender {
         server: &mut Option<WebhookTarget>,
         state: &RealmState,
         epoch: u32,
-        batch: &WebhookBatch<'_>,
+        batch: &OutgoingBatch,
     ) -> Result<(), WebhookSendError> {
         let server = match server {
             Some(server) => server,
-            None => server.insert(WebhookTarget::for_webhook(webhook, self.services.proxy.as_ref())?),
+            None => server.insert(WebhookTarget::for_webhook(
+                webhook,
+                &self.keyring,
+                self.services.proxy.as_ref(),
+            )?),
         };
         let body = self.render_body(state, webhook, batch).await;
         let (server, authority, path, tokens) = match &*server {

@@ -20,6 +20,7 @@ use passquorum_domain::config::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Safeguards;
+use passquorum_domain::webhook::Webhook;
 use serde::Serialize;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -90,7 +91,9 @@ pub(super) fn serialize_tree(
         writer.add_file(EMAIL_FILE.to_owned(), EMAIL_COMMENT, &notation::EMAIL_NOTATION, email)?;
     }
     if !webhooks.is_empty() {
-        let file = WebhooksFile { webhooks: webhooks.clone() };
+        let file = WebhooksFile {
+            webhooks: webhooks.iter().map(|webhook| Webhook { path: None, ..webhook.clone() }).collect(),
+        };
         writer.add_file(WEBHOOKS_FILE.to_owned(), WEBHOOKS_COMMENT, &notation::WEBHOOKS_NOTATION, &file)?;
     }
     if writer.spells_out || !factors.is_default() {

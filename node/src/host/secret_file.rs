@@ -137,7 +137,7 @@ pub(crate) fn check_replaceable(path: &Path) -> io::Result<()> {
 }
 
 /// Makes a new or changed name in a folder durable.
-fn sync_parent_dir(path: &Path) -> io::Result<()> {
+pub(crate) fn sync_parent_dir(path: &Path) -> io::Result<()> {
     match path.parent() {
         None => Ok(()),
         Some(folder) if folder.as_os_str().is_empty() => File::open(".")?.sync_all(),

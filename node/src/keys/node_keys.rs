@@ -2,7 +2,7 @@
 //!
 //! `node.key` contains the TLS key and its certificate in one file, so that a renewal replaces both at once. This
 //! file and `wrap.key` (X25519) have mode 0600, are encrypted if the host provides a secret for that, and never leave
-//! the host. The realm's keys are not in this folder.
+//! the host. The realm's keys are not in this folder. `backup.key` has the same protection until an operator takes it away.
 //!
 //! The node trusts the first CA in `authority.crt`. Once a replacement of the CA has begun, it trusts those in `trust.json`.
 
@@ -33,6 +33,10 @@ pub enum KeysError {
         "{path}: {source}; run `passquorum node rejoin --force` with a token from `passquorum node replace`"
     )]
     Certificate { path: PathBuf, source: IdentityError },
+    #[error(
+        "{0} is no key for backups; create another with `passquorum backup keygen`, and name it with `passquorum backup schedule set --recipient`"
+    )]
+    DamagedBackupKey(PathBuf),
     /// The contents of a file do not match its name.
     #[error(
         "{0} is damaged; run `passquorum node rejoin --force` with a token from `passquorum node replace`"
@@ -85,6 +89,22 @@ impl KeyFolder {
 
     pub(crate) fn wrap_key_path(&self) -> PathBuf {
         self.path.join("wrap.key")
+    }
+
+    pub(crate) fn backup_key_path(&self) -> PathBuf {
+        self.path.join("backup.key")
+    }
+
+    /// `None` unless this node keeps the private key for scheduled backups.
+    pub(super) fn read_backup_key(&self) -> Result<Option<Zeroizing<Vec<u8>>>, KeysError> {
+        match self.read(&self.backup_key_path()) {
+            Err(KeysError::Protection(ProtectionError::File(SecretFileError::Io { source, .. })))
+                if source.kind() == ErrorKind::NotFound =>
+            {
+                Ok(None)
+            }
+            result => result.map(Some),
+        }
     }
 
     fn ca_path(&self) -> PathBuf {
@@ -256,6 +276,10 @@ impl NodeKeys {
     pub fn load(folder: &KeyFolder) -> Result<Self, KeysError> {
         let wrap_path = folder.wrap_key_path();
         let wrap = WrapKey::from_bytes(&folder.read(&wrap_path)?).ok_or(KeysError::Damaged(wrap_path))?;
+        // This encrypts it if the host has a secret now. The node can serve without it.
+        if let Err(error) = folder.read_backup_key() {
+            tracing::warn!(%error, "cannot read the private key for backups");
+        }
         let trust = folder.load_trust()?;
         let tls_path = folder.tls_pair_path();
         let tls = TlsPair::parse(&decode_utf8(&folder.read(&tls_path)?, &tls_path)?, &tls_path)?;

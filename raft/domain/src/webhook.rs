@@ -33,7 +33,11 @@ pub struct Webhook {
     pub id: WebhookId,
     /// Its name; at most 100 characters.
     pub name: String,
+    /// With a sealed `path`, it ends in a placeholder.
     pub url: ReceiverUrl,
+    /// Path and query of the address, from feature level 12. They are sealed like `secret`, with [`Webhook::path_context`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<Sealed>,
     /// The bytes of its [`SigningKey`], sealed under [`crate::types::sealed::KeyPurpose::Webhook`] with
     /// [`Webhook::context`]. Empty for syslog.
     #[serde(default = "Webhook::no_secret")]
@@ -75,6 +79,7 @@ impl Webhook {
             id,
             name,
             url,
+            path: None,
             secret: Self::no_secret(),
             events: BTreeSet::new(),
             authorities: String::new(),
@@ -86,6 +91,19 @@ impl Webhook {
             token_scope: String::new(),
             line_feed: false,
         }
+    }
+
+    /// What the path is bound to: the webhook, and the scheme, host and port of its address.
+    #[must_use]
+    pub fn path_context(&self) -> Vec<u8> {
+        format!("path {} {}", self.id, self.url.without_path()).into_bytes()
+    }
+
+    /// The stored path of this webhook, as long as its server stays the same.
+    #[must_use]
+    pub fn stored_path(&self, webhooks: &[Self]) -> Option<Sealed> {
+        let context = self.path_context();
+        webhooks.iter().find(|stored| stored.path_context() == context)?.path.clone()
     }
 
     /// What the credential is bound to: every server that gets it, or a token for it.
@@ -106,6 +124,9 @@ impl Webhook {
 
     /// Takes the sealed values that are stored for it. Returns whether they are all there.
     pub fn adopt_secrets(&mut self, stored: &[Self]) -> bool {
+        let Some(url) = Self::resolve_redacted_url(stored, self.id, &self.url) else { return false };
+        self.url = url;
+        self.path = self.stored_path(stored).filter(|_| self.url.is_redacted());
         let credential = self.credential.as_ref().map(|_| self.stored_credential(stored));
         match (Self::stored_secret(stored, self.id, &self.url), credential) {
             (None, _) | (_, Some(None)) => return false,
@@ -121,7 +142,8 @@ impl Webhook {
         let secret = self.has_secret().then(|| ("secret", Self::context(self.id, &self.url), &self.secret));
         let credential =
             self.credential.iter().map(|sealed| ("credential", self.credential_context(), sealed));
-        secret.into_iter().chain(credential)
+        let path = self.path.iter().map(|sealed| ("path", self.path_context(), sealed));
+        secret.into_iter().chain(credential).chain(path)
     }
 
     /// What the secret is bound to.

@@ -1,6 +1,7 @@
 //! Changes to the configuration, the checks before them, and their history.
 
 pub mod attack_paths;
+pub mod backup_key;
 pub mod bundles;
 pub mod connected_systems;
 pub mod default_policy;
@@ -36,3 +37,4 @@ pub mod setup;
 pub mod tracking;
 pub mod unlikely_values;
 pub mod unproven_roles;
+mod webhook_paths;

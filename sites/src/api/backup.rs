@@ -5,9 +5,10 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::RawBody;
+use super::warnings::warning_headers;
 use axum::Extension;
 use axum::extract::State;
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Response};
 use futures::stream;
 use http::HeaderValue;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
@@ -21,8 +22,7 @@ use serde::Deserialize;
 struct BackupRequest {
     /// The public key of the recipient, who alone can open it.
     recipient: String,
-    #[serde(default)]
-    history: bool,
+    history: Option<bool>,
 }
 
 #[derive(Deserialize)]
@@ -39,10 +39,11 @@ pub(super) async fn create_backup(
 ) -> Result<Response, ApiError> {
     let BackupRequest { recipient, history } = body.json()?;
     let recipient = check_recipient(&*ports.consensus.read(Consistency::Local).await?, &recipient)?;
-    let file = ports.backups.start_backup(caller.actor, &recipient, history).await?;
+    let file = ports.backups.start_backup(caller.actor, &recipient, history.unwrap_or(true)).await?;
+    let warnings = warning_headers(file.warning());
     let chunks =
         stream::unfold(file, |mut file| async move { file.next_chunk().await.map(|chunk| (chunk, file)) });
-    Ok(binary_response(axum::body::Body::from_stream(chunks)))
+    Ok((warnings, binary_response(axum::body::Body::from_stream(chunks))).into_response())
 }
 
 /// `POST /api/v1/config/portable`.

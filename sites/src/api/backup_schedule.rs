@@ -4,19 +4,19 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::backup::check_recipient;
 use super::problem::ApiError;
-use super::request::{RawBody, ReadConsistency, commit, commit_with_detail};
+use super::request::{ForceParam, RawBody, ReadConsistency, commit, commit_with_detail};
 use super::types::ScheduleChangeResponse;
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
-use passquorum_domain::ports::Consistency;
+use passquorum_domain::ports::{Consistency, RemovalMode};
 use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupStatus, BackupSummary};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::unlikely_values;
 use passquorum_sites_engine::notify::alerts;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// `GET /api/v1/backups/schedule`.
 pub(super) async fn get_status(
@@ -30,16 +30,30 @@ pub(super) async fn get_status(
 pub(super) async fn put_schedule(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
+    ForceParam(mode): ForceParam,
     body: RawBody,
 ) -> Result<Json<ScheduleChangeResponse>, ApiError> {
     let mut schedule: BackupSchedule = body.json()?;
-    schedule.recipient =
-        check_recipient(&*ports.consensus.read(Consistency::Linearizable).await?, &schedule.recipient)?;
+    // The stored form has the other default.
+    schedule.history |= body.json::<Value>()?.get("history").is_none();
+    let state = ports.consensus.read(Consistency::Linearizable).await?;
+    schedule.recipient = check_recipient(&state, &schedule.recipient)?;
+    // Nodes of the previous release need a path.
+    if schedule.folder.is_empty() && !state.level().has_safe_defaults() {
+        BackupSchedule::PACKAGE_FOLDER.clone_into(&mut schedule.folder);
+    }
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
     }
     if ports.backups.is_in_data_dir(&schedule.folder) {
         return Err(ApiError::bad_input("folder", "use a folder outside the node's data directory"));
+    }
+    if matches!(mode, RemovalMode::Safe)
+        && state.backup_status().schedule.is_none_or(|current| current.folder != schedule.folder)
+        && let Err(problem) = ports.backups.test_folder(&schedule.folder).await
+    {
+        let remedy = "Nothing was changed; to save anyway, add --force, or force=true in the API";
+        return Err(ApiError::bad_input("folder", format!("{problem}. {remedy}")));
     }
     replace_schedule(&ports, caller, Some(schedule)).await
 }

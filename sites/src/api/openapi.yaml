@@ -1347,12 +1347,12 @@ paths:
       operationId: makeBackup
       tags: [nodes]
       summary: A backup of the whole realm, sealed to a recipient.
-      description: A backup that breaks off ends the connection before the end of the body.
+      description: A backup that breaks off ends the connection before the end of the body. If the history is unreadable, the file lacks it, and a header warns.
       security: [{token: [backup]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRequest'}}}}
       responses:
-        '200': {description: The sealed file., content: {application/octet-stream: {}}}
+        '200': {description: The sealed file., content: {application/octet-stream: {}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1386,6 +1386,8 @@ paths:
       summary: Sets the schedule. After a change every node takes a backup.
       security: [{token: [backup]}]
       x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Save although this node cannot write to the new folder., schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSchedule'}}}}
       responses:
         '200': {description: Set., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
@@ -1561,7 +1563,7 @@ paths:
     post:
       operationId: finaliseUpgrade
       tags: [nodes]
-      summary: Raises the feature level of the realm, and turns safeguards on.
+      summary: Raises the feature level of the realm, and turns safeguards and backups on.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/FinaliseRequest'}}}}
@@ -2912,10 +2914,11 @@ components:
       required: [recipient, folder, every, keep]
       properties:
         recipient: {type: string, description: The public key that `backup keygen` prints.}
-        folder: {type: string, description: An absolute path on each node.}
+        folder: {type: string, description: 'An absolute path on each node. If it is empty, each node uses the folder beside its data directory.'}
         every: {$ref: '#/components/schemas/Span'}
         keep: {type: integer, minimum: 1, maximum: 1000}
-        history: {type: boolean}
+        history: {type: boolean, description: It is on if you leave it out.}
+        off_host: {type: boolean, description: 'The files leave the hosts without `command`, so the dashboard does not ask for a copy.'}
         command: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Identifier'}]}
     BackupScheduleChange:
       type: object
@@ -2982,6 +2985,7 @@ components:
         round: {$ref: '#/components/schemas/Count'}
         keys: {$ref: '#/components/schemas/BackupKeys'}
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeBackupStatus'}}
+        key_holder: {$ref: '#/components/schemas/NodeId', description: 'The node that has the private key, until an operator confirms a copy on its host.'}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -4165,7 +4169,8 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, maxLength: 100, title: 'Name'}
-        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
+        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Leave that in place to keep them.'}
+        path: {$ref: '#/components/schemas/Sealed', description: 'Path and query of the address. You can leave it out.'}
         secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
         format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'The native format cannot be sent to a syslog server, and cannot include names or notes.'}
@@ -4301,7 +4306,7 @@ components:
         passcode_needs_password: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
         first_factor_needs_passcode: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
-    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. A caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. You read `/(kept)` instead of path and query, which may contain a token and are sealed. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
     EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {type: string, x-extensible-enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
@@ -4611,7 +4616,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         certificate: {type: string}
         authority: {type: string}
-    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history.}}}
+    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history. It is on if you leave it out.}}}
     Recipient: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}}}
     Keys:
       type: object

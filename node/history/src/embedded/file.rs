@@ -20,6 +20,8 @@ const CONNECTION_PRAGMAS: &str = "PRAGMA auto_vacuum = FULL; PRAGMA journal_mode
 /// of its own.
 const SEQ_INDEX_FORMAT: i64 = 2;
 
+const PENDING_SCHEMA: &str = include_str!("pending.sql");
+
 pub(super) enum SqliteError {
     /// The file can never be used again.
     Damaged(String),
@@ -69,6 +71,7 @@ fn init_connection(mut connection: Connection, realm: &[u8]) -> Result<Connectio
         0 => {
             let transaction = connection.transaction()?;
             transaction.execute_batch(include_str!("schema.sql"))?;
+            transaction.execute_batch(PENDING_SCHEMA)?;
             transaction.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
             transaction.pragma_update(None, "user_version", SEQ_INDEX_FORMAT)?;
             transaction.commit()?;
@@ -81,6 +84,7 @@ fn init_connection(mut connection: Connection, realm: &[u8]) -> Result<Connectio
         return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
     }
     upgrade_format(&connection)?;
+    connection.execute_batch(PENDING_SCHEMA)?;
     // The node may have ended between an erasure and its checkpoint.
     checkpoint(&connection)?;
     Ok(connection)

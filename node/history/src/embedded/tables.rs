@@ -50,7 +50,7 @@ fn decode_row(row: &rusqlite::Row<'_>, cipher: &HistoryCipher<'_>) -> rusqlite::
 }
 
 impl SqliteTables<'_> {
-    fn select_entries(&self, clauses: &str, values: impl Params) -> Result<Vec<EntryRow>> {
+    pub(super) fn select_entries(&self, clauses: &str, values: impl Params) -> Result<Vec<EntryRow>> {
         let cipher = self.keys.cipher()?;
         let mut query =
             self.connection.prepare_cached(&format!("SELECT {ENTRY_COLUMNS} FROM entries {clauses}"))?;
@@ -59,12 +59,12 @@ impl SqliteTables<'_> {
     }
 
     /// The number that a query finds, if any.
-    fn query_i64(&self, query: &str, values: impl Params) -> Result<Option<i64>> {
+    pub(super) fn query_i64(&self, query: &str, values: impl Params) -> Result<Option<i64>> {
         let found = self.connection.prepare_cached(query)?.query_row(values, |row| row.get(0));
         Ok(found.optional()?.flatten())
     }
 
-    fn execute(&self, statement: &str, values: impl Params) -> Result<u64> {
+    pub(super) fn execute(&self, statement: &str, values: impl Params) -> Result<u64> {
         Ok(self.connection.prepare_cached(statement)?.execute(values)? as u64)
     }
 

@@ -9,7 +9,7 @@ use crate::host::secret_file::NewSecretFile;
 use crate::keys::sealed_file::{SealedFile, SealedFileHeader};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::utc;
-use rustix::fs::{Advice, fadvise};
+use rustix::fs::{Access, Advice, access, fadvise};
 use std::cmp::Reverse;
 use std::fs::{self, DirBuilder, File};
 use std::io::{self, BufReader};
@@ -37,12 +37,17 @@ impl BackupFolder {
         self.path.join(format!("{NAME_PREFIX}{time}-node-{}-{}.backup", self.node, header.index))
     }
 
-    /// Creates the folder, and deletes what a crash has left unfinished.
-    pub(super) fn prepare(&self, data_dir: &Path) -> io::Result<()> {
+    pub(super) fn create(&self, data_dir: &Path) -> io::Result<()> {
         if is_inside(&self.path, data_dir)? {
             return Err(io::Error::other("it is inside the node's data directory"));
         }
         DirBuilder::new().recursive(true).mode(0o700).create(&self.path)?;
+        Ok(access(&self.path, Access::WRITE_OK)?)
+    }
+
+    /// Creates the folder, and deletes what a crash has left unfinished.
+    pub(super) fn prepare(&self, data_dir: &Path) -> io::Result<()> {
+        self.create(data_dir)?;
         self.list_files(".backup.new")?.into_iter().try_for_each(fs::remove_file)
     }
 

@@ -3,11 +3,14 @@
 
 use super::portable;
 use crate::background::history::NodeHistory;
+use crate::keys::backup_key;
 use crate::keys::keyring::Keyring;
+use crate::keys::node_keys::KeyFolder;
 use crate::keys::sealed_file::{
     ParseRecipientError, ReadBackKey, Recipient, SealedFileHeader, SealedFileKind, SealedFileWriter,
 };
 use passquorum_async_methods::async_methods;
+use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{
     BackupError, BackupFile, BackupService, Clock, Consensus, Consistency, Entropy, Vault, VaultError,
     random_uuid,
@@ -21,7 +24,7 @@ use passquorum_history::HistoryExport;
 use passquorum_raft::{Cluster, MemberProgress};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
@@ -40,6 +43,8 @@ pub struct RealmBackups {
     entropy: Arc<dyn Entropy>,
     data_dir: PathBuf,
     history: Option<Arc<NodeHistory>>,
+    /// Locked, so that two requests do not create two keys.
+    key_folder: Option<Mutex<KeyFolder>>,
     /// Allows one backup at a time.
     semaphore: Arc<Semaphore>,
 }
@@ -61,12 +66,23 @@ impl RealmBackups {
             entropy,
             data_dir,
             history: None,
+            key_folder: None,
             semaphore: Arc::new(Semaphore::new(1)),
         }
     }
 
     pub(crate) fn with_history(self, history: Arc<NodeHistory>) -> Self {
         Self { history: Some(history), ..self }
+    }
+
+    pub(crate) fn with_key_folder(self, folder: KeyFolder) -> Self {
+        Self { key_folder: Some(Mutex::new(folder)), ..self }
+    }
+
+    pub(super) async fn wait_for_history(&self) {
+        if let Some(history) = &self.history {
+            history.wait_until_copied().await;
+        }
     }
 
     /// Audits a backup and fixes its contents. No other can begin until the job is written or dropped.
@@ -86,15 +102,23 @@ impl RealmBackups {
         let key = self.wrap_realm_key(&progress, &recipient)?;
         let header =
             self.build_header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm_error)?;
-        let history = if with_history { Some(self.export_history(&progress).await?) } else { None };
-        Ok(BackupJob { progress, key, header, history, entropy: Arc::clone(&self.entropy), _permit: permit })
+        let export = if with_history { Some(self.export_history(&progress).await) } else { None };
+        let warning = export.as_ref().and_then(|export| export.as_ref().err()).map(describe_missing_history);
+        let history = export.and_then(Result::ok);
+        Ok(BackupJob {
+            progress,
+            key,
+            header,
+            history,
+            warning,
+            entropy: Arc::clone(&self.entropy),
+            _permit: permit,
+        })
     }
 
-    async fn export_history(&self, progress: &MemberProgress) -> Result<HistoryExport, BackupError> {
-        let history = self.history.as_ref().ok_or(BackupError::Unavailable("this node has no history"))?;
-        let last_hash = progress.state.audit().next_back().ok_or_else(no_realm_error)?.hash;
-        let export = history.export(last_hash).await;
-        export.map_err(|error| BackupError::Interrupted(format!("{error}; see passquorum history status")))
+    async fn export_history(&self, progress: &MemberProgress) -> Result<HistoryExport, HistoryError> {
+        let history = self.history.as_ref().ok_or_else(|| HistoryError("this node has none".to_owned()))?;
+        history.export(progress.state.totals().audit_head).await
     }
 
     async fn record_audit(
@@ -170,6 +194,23 @@ impl BackupService for RealmBackups {
         super::is_inside(Path::new(folder), &self.data_dir).unwrap_or(false)
     }
 
+    fn resolve_folder(&self, folder: &str) -> String {
+        super::resolve_folder(folder, &self.data_dir).display().to_string()
+    }
+
+    async fn test_folder(&self, folder: &str) -> Result<(), String> {
+        let (folder, node, data_dir) = (folder.to_owned(), self.cluster.node_id(), self.data_dir.clone());
+        let test = move || super::test_folder(&super::resolve_folder(&folder, &data_dir), node, &data_dir);
+        tokio::task::spawn_blocking(test).await.map_err(|error| error.to_string())?
+    }
+
+    async fn create_key(&self) -> Result<String, BackupError> {
+        let folder = self.key_folder.as_ref().ok_or(VaultError::NoKey)?;
+        let folder = folder.lock().unwrap_or_else(PoisonError::into_inner);
+        let recipient = backup_key::load_or_create(&folder, self.entropy.as_ref());
+        Ok(recipient.map_err(|error| BackupError::KeyFile(error.to_string()))?.to_string())
+    }
+
     async fn start_backup(
         &self,
         actor: Actor,
@@ -177,9 +218,10 @@ impl BackupService for RealmBackups {
         with_history: bool,
     ) -> Result<Box<dyn BackupFile>, BackupError> {
         let job = self.prepare(actor, recipient, with_history).await?;
+        let warning = job.warning.clone();
         let (sender, chunks) = mpsc::channel(MAX_QUEUED_CHUNKS);
         tokio::task::spawn_blocking(move || job.run(&sender));
-        Ok(Box::new(ChunkReceiver(chunks)))
+        Ok(Box::new(ChunkReceiver { chunks, warning }))
     }
 
     async fn export_config(&self, actor: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
@@ -204,6 +246,10 @@ fn parse_recipient(recipient: &str) -> Result<Recipient, BackupError> {
     recipient.parse().map_err(|error: ParseRecipientError| BackupError::BadRecipient(error.to_string()))
 }
 
+fn describe_missing_history(cause: &HistoryError) -> String {
+    format!("the backup lacks the history: {cause}; see passquorum history status")
+}
+
 fn no_realm_error() -> BackupError {
     BackupError::Interrupted("there is no realm yet".to_owned())
 }
@@ -213,6 +259,8 @@ pub(crate) struct BackupJob {
     key: KeyWrap,
     pub(crate) header: SealedFileHeader,
     history: Option<HistoryExport>,
+    /// Why it lacks the requested history.
+    pub(super) warning: Option<String>,
     entropy: Arc<dyn Entropy>,
     _permit: OwnedSemaphorePermit,
 }
@@ -259,11 +307,18 @@ impl Write for ChunkWriter<'_> {
     }
 }
 
-struct ChunkReceiver(mpsc::Receiver<ChunkResult>);
+struct ChunkReceiver {
+    chunks: mpsc::Receiver<ChunkResult>,
+    warning: Option<String>,
+}
 
 #[async_methods]
 impl BackupFile for ChunkReceiver {
     async fn next_chunk(&mut self) -> Option<ChunkResult> {
-        self.0.recv().await
+        self.chunks.recv().await
+    }
+
+    fn warning(&self) -> Option<String> {
+        self.warning.clone()
     }
 }

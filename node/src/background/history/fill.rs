@@ -21,7 +21,7 @@ use tokio::time::Instant;
 
 pub(super) const BATCH_SIZE: usize = 1_000;
 /// How long a node waits for a voter that does not answer and may have the missing entries.
-const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
+pub(super) const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
 /// The same while the window has every record. A voter then adds only the users who have left.
 const SHORT_VOTER_TIMEOUT: Duration = Duration::from_secs(5);
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 /// The time between two rounds.
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The time after a round that has failed.
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 /// The time between two removals of expired entries.
@@ -25,6 +25,8 @@ struct MaintenanceState {
     stored_seq: Option<u64>,
     /// With the retention of that time.
     last_expiry: Option<(Instant, Option<u16>)>,
+    /// The last record that no webhook waited for at that time.
+    delivered_seq: u64,
     last_error: Option<HistoryError>,
 }
 
@@ -81,7 +83,7 @@ impl NodeHistory {
     async fn run_embedded_round(&self, maintenance: &mut MaintenanceState) -> Result<()> {
         // This also runs without new records: a reader may have found the file damaged.
         let filled = loop {
-            match self.filler.fill_batch().await {
+            match self.fill_batch().await {
                 Ok(FillProgress::More) => {}
                 result => break result.map(drop),
             }
@@ -90,6 +92,10 @@ impl NodeHistory {
         let retention_days = self.retention_days();
         if maintenance.is_expiry_due(retention_days) {
             self.expire(&*self.embedded).await?;
+            // One interval late, so that a removed webhook still gets its records.
+            let delivered = self.cluster.local_state().last_delivered_record();
+            self.embedded.release_pending(delivered.min(maintenance.delivered_seq)).await?;
+            maintenance.delivered_seq = delivered;
             maintenance.last_expiry = Some((Instant::now(), retention_days));
         }
         filled

@@ -1,9 +1,9 @@
 //! What a receiver gets for a batch, in the format that its webhook names.
 
 use super::WebhookSender;
+use super::batch::OutgoingBatch;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditRecord;
-use passquorum_domain::state::webhook::WebhookBatch;
 use passquorum_domain::webhook::{RecordFormat, Webhook};
 use passquorum_sites_engine::audit::siem;
 use passquorum_sites_engine::audit::siem::{DisclosedData, SiemRecord, cef, ocsf, syslog};
@@ -30,21 +30,23 @@ impl WebhookSender {
         &self,
         state: &RealmState,
         webhook: &Webhook,
-        batch: &WebhookBatch<'_>,
+        batch: &OutgoingBatch,
     ) -> WebhookBody {
         let missed = batch.missed;
+        let natives: Vec<_> = batch.records.iter().map(|record| &record.native).collect();
         let format_record: fn(&SiemRecord) -> String = match webhook.format {
             RecordFormat::Native => {
                 // JSON of records cannot fail: see `AuditRecord::expected_hash`.
-                let bytes = serde_json::to_vec(&NativePayload { missed, records: &batch.records })
-                    .unwrap_or_default();
+                let bytes =
+                    serde_json::to_vec(&NativePayload { missed, records: &natives }).unwrap_or_default();
                 return WebhookBody { media_type: JSON_MEDIA_TYPE, bytes };
             }
             RecordFormat::Flat => SiemRecord::to_json_line,
             RecordFormat::Ocsf => ocsf::format_line,
             RecordFormat::Cef => cef::format_line,
         };
-        let records = self.siem_records(state, webhook, batch).await;
+        let names = self.names.resolve(siem::users_to_name(&natives, &webhook.details)).await;
+        let records = self.siem_records(batch, &DisclosedData { details: webhook.details.clone(), names });
         let joined = |separator| records.iter().map(format_record).collect::<Vec<_>>().join(separator);
         let (media_type, text) = match webhook.format {
             _ if webhook.url.is_syslog() => {
@@ -69,20 +71,11 @@ impl WebhookSender {
     }
 
     /// The records of a batch, after one for the gap before them: most formats have no other place for it.
-    async fn siem_records(
-        &self,
-        state: &RealmState,
-        webhook: &Webhook,
-        batch: &WebhookBatch<'_>,
-    ) -> Vec<SiemRecord> {
-        let names = self.names.resolve(siem::users_to_name(&batch.records, &webhook.details)).await;
-        let disclosure = DisclosedData { details: webhook.details.clone(), names };
+    fn siem_records(&self, batch: &OutgoingBatch, disclosure: &DisclosedData) -> Vec<SiemRecord> {
         let gap = (batch.missed > 0).then(|| {
             SiemRecord::gap(batch.after.saturating_add(batch.missed), batch.missed, self.clock.now())
         });
-        let records = batch.records.iter();
-        let records =
-            records.map(|record| SiemRecord::from_audit(state, self.keyring.as_ref(), record, &disclosure));
+        let records = batch.records.iter().map(|record| SiemRecord::new(record, disclosure));
         gap.into_iter().chain(records).collect()
     }
 }

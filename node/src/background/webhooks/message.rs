@@ -1,6 +1,7 @@
 //! One message to a webhook: its body, and the headers that prove its origin and age (Standard Webhooks).
 
 use super::WebhookSendError;
+use super::batch::OutgoingBatch;
 use super::body::WebhookBody;
 use crate::keys::keyring::Keyring;
 use base64::Engine as _;
@@ -8,7 +9,6 @@ use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use passquorum_domain::ports::Vault as _;
-use passquorum_domain::state::webhook::WebhookBatch;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::Webhook;
@@ -27,8 +27,8 @@ pub(super) struct WebhookMessage {
 impl WebhookMessage {
     /// The message of a batch. Its id names the range of the audit and the epoch, since a new epoch may have other
     /// records under the same numbers.
-    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &WebhookBatch<'_>, body: WebhookBody) -> Self {
-        let WebhookBatch { after, to, .. } = batch;
+    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &OutgoingBatch, body: WebhookBody) -> Self {
+        let OutgoingBatch { after, to, .. } = batch;
         Self { id: format!("{}-{epoch}-{after}-{to}", webhook.id), body }
     }
 

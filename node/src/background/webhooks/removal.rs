@@ -3,6 +3,7 @@
 //! The state no longer has its position, so the next leader does not take this over.
 
 use super::WebhookSender;
+use super::batch::OutgoingBatch;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::state::webhook::WebhookBatch;
@@ -22,23 +23,19 @@ impl WebhookSender {
         let Some(removal) = find_removal(&webhook, &before, &state) else { return };
         let last = removal.seq.saturating_sub(1);
         let mut position = before.webhook_progress(webhook.id).map_or(last, |progress| progress.position);
-        while let Some(batch) = state.batch_after(&webhook, position, Some(last)) {
+        while let Some(batch) = self.batch_after(&state, &webhook, position, Some(last)).await {
             if !batch.is_empty() && !self.send_with_retries(&webhook, &state, &batch).await {
                 break;
             }
             position = batch.to;
         }
         let batch = WebhookBatch { after: last, to: removal.seq, missed: 0, records: vec![removal] };
+        let batch = self.read_window(&state, &webhook, batch).await;
         self.send_with_retries(&webhook, &state, &batch).await;
     }
 
     /// Returns whether the receiver accepted the batch.
-    async fn send_with_retries(
-        &self,
-        webhook: &Webhook,
-        state: &RealmState,
-        batch: &WebhookBatch<'_>,
-    ) -> bool {
+    async fn send_with_retries(&self, webhook: &Webhook, state: &RealmState, batch: &OutgoingBatch) -> bool {
         let epoch = state.realm().map_or(0, |realm| realm.epoch);
         for failures in 1..=MAX_ATTEMPTS {
             let Err(error) = self.send(webhook, &mut None, state, epoch, batch).await else { return true };

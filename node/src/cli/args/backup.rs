@@ -1,9 +1,8 @@
 //! The grammar of sealed files: taking and checking backups, and portable configurations.
 
-use super::{OutputArgs, RestoreArgs};
+use super::{DataDirArgs, OutputArgs, RestoreArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
-use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
 
@@ -26,9 +25,25 @@ pub struct BackupArgs {
     /// Who can open it.
     #[command(flatten)]
     pub seal: SealArgs,
-    /// Include the history, not only the latest 10,000 audit records.
+    #[command(flatten)]
+    pub history: BackupHistoryArgs,
+}
+
+#[derive(Debug, Clone, Args)]
+pub struct BackupHistoryArgs {
+    /// Include the history (the long-term audit log). A backup and a new schedule have it by default.
+    #[arg(long, conflicts_with = "no_history")]
+    history: bool,
+    /// Leave out the history, and keep only the latest 10,000 audit records.
     #[arg(long)]
-    pub history: bool,
+    no_history: bool,
+}
+
+impl BackupHistoryArgs {
+    #[must_use]
+    pub fn choice(&self) -> Option<bool> {
+        (self.history || self.no_history).then_some(self.history)
+    }
 }
 
 /// `backup` and a word.
@@ -41,6 +56,9 @@ pub enum BackupCommand {
     Verify(VerifyArgs),
     /// Create a new cluster from a backup, with this host as its first node.
     Restore(Box<RestoreArgs>),
+    /// Take the private key for scheduled backups off this host.
+    #[command(subcommand)]
+    Key(BackupKeyCommand),
     /// Create a key pair for backups. The file has the private key, which a restore needs. Pass the printed public key
     /// to --recipient.
     Keygen(KeygenArgs),
@@ -49,33 +67,31 @@ pub enum BackupCommand {
     Schedule(BackupScheduleCommand),
 }
 
+/// `backup key`.
+#[derive(Debug, Clone, Subcommand)]
+pub enum BackupKeyCommand {
+    /// Write the private key that `init` or `upgrade finalise` created. A restore needs it.
+    Export {
+        #[command(flatten)]
+        local: DataDirArgs,
+        /// The file to write; `-` prints the key. An existing file is not overwritten.
+        file: PathBuf,
+    },
+    /// Check your copy of the private key, and delete the node's.
+    Confirm {
+        #[command(flatten)]
+        local: DataDirArgs,
+        /// Your copy; `-` reads it from standard input or asks for it.
+        file: PathBuf,
+    },
+}
+
 /// `backup schedule`.
 #[derive(Debug, Clone, Subcommand)]
 pub enum BackupScheduleCommand {
-    /// Create or replace the schedule. Run this on a voter. After a change every node takes a backup.
-    Set {
-        #[command(flatten)]
-        output: OutputArgs,
-        /// Encrypt the files with the public key that `backup keygen` printed: pqr1.…
-        #[arg(long)]
-        recipient: String,
-        /// The backup folder on each node's host. Each node uses a subfolder, such as node-1.
-        #[arg(long, default_value = "/var/lib/passquorum-backups")]
-        folder: String,
-        /// The time between two backups of one node, from 1m to 30d.
-        #[arg(long, value_name = "TIME", default_value = "1d")]
-        every: Span,
-        /// How many files each node keeps.
-        #[arg(long, value_name = "NUMBER", default_value_t = 7)]
-        keep: u32,
-        /// Include the history (the long-term audit log).
-        #[arg(long)]
-        history: bool,
-        /// A command from node.toml to run after each verified backup, such as one that copies it off the host. The
-        /// file is its last argument.
-        #[arg(long, value_name = "NAME")]
-        command: Option<Identifier>,
-    },
+    /// Change the schedule, or create one. Settings that you do not name stay. Run this on a voter. After a change every node
+    /// takes a backup.
+    Set(SetScheduleArgs),
     /// Show the schedule, and each node's last backup and failure.
     Show(OutputArgs),
     /// Let every node take its backup now, and wait for the results.
@@ -88,6 +104,41 @@ pub enum BackupScheduleCommand {
     },
     /// Remove the schedule. The files stay.
     Off(OutputArgs),
+}
+
+/// `backup schedule set`.
+#[derive(Debug, Clone, Args)]
+pub struct SetScheduleArgs {
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// Encrypt the files with the public key that `backup keygen` printed: pqr1.… A new schedule needs it.
+    #[arg(long)]
+    pub recipient: Option<String>,
+    /// The backup folder on each node's host. Each node uses a subfolder, such as node-1; '' for the folder beside each data
+    /// directory, such as /var/lib/passquorum-backups [default: no change; at first '']
+    #[arg(long)]
+    pub folder: Option<String>,
+    /// The time between two backups of one node, from 1m to 30d [default: no change; at first 1d]
+    #[arg(long, value_name = "TIME")]
+    pub every: Option<Span>,
+    /// How many files each node keeps [default: no change; at first 7]
+    #[arg(long, value_name = "NUMBER")]
+    pub keep: Option<u32>,
+    #[command(flatten)]
+    pub history: BackupHistoryArgs,
+    /// A command from node.toml to run after each verified backup, such as one that copies it off the host. The
+    /// file is its last argument; '' for none [default: no change]
+    #[arg(long, value_name = "NAME")]
+    pub command: Option<String>,
+    /// Say that the files leave the hosts in another way, so that the dashboard stops asking for a copy.
+    #[arg(long, conflicts_with = "no_off_host")]
+    pub off_host: bool,
+    /// Take back --off-host.
+    #[arg(long)]
+    pub no_off_host: bool,
+    /// Save although this node cannot write to the folder, or does not have the command.
+    #[arg(long)]
+    pub force: bool,
 }
 
 /// The recipient of a file. Without an option it is a new passphrase, which is printed once.
@@ -113,7 +164,7 @@ impl SealArgs {
 /// What opens a file: without an option, a passphrase from standard input, which a terminal asks for.
 #[derive(Debug, Clone, Args)]
 pub struct OpenArgs {
-    /// The key file that `backup keygen` wrote.
+    /// The key file that `backup key export` or `backup keygen` wrote.
     #[arg(long, value_name = "FILE", conflicts_with = "passphrase_file")]
     pub key: Option<PathBuf>,
     /// The passphrase: the first line of this file; `-` reads it from standard input or asks for it.

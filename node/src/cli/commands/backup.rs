@@ -3,6 +3,7 @@
 //! The node encrypts the backup. The command writes it to a temporary name, reads it back if it has the key, and then
 //! renames it.
 
+mod key;
 mod schedule;
 
 use super::{CliError, CliExitCode, data_dir, eprint_line, open_file, print_line};
@@ -28,6 +29,7 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
         Some(BackupCommand::List(output)) => schedule::run(BackupScheduleCommand::Show(output)).await,
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Restore(args)) => super::restore::run(*args).await,
+        Some(BackupCommand::Key(command)) => key::run(command).await,
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         Some(BackupCommand::Schedule(command)) => schedule::run(command).await,
         None => match &args.file {
@@ -40,7 +42,8 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
 async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let before = client.get::<BackupStatus>(schedule::API_PATH).await;
-    let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal, args.history).await?;
+    let history = args.history.choice().unwrap_or(true);
+    let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal, Some(history)).await?;
     let verified = match &saved.key {
         Some(key) => {
             let sealed = SealedFile::read(BufReader::new(saved.file.reader()?));
@@ -53,7 +56,7 @@ async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
     let path = std::path::absolute(file)?.display().to_string();
     saved.file.persist()?;
     let completed =
-        before.map(|status| BackupSummary { path, bytes, history: args.history, keys: status.keys });
+        before.map(|status| BackupSummary { path, bytes, history: saved.has_history, keys: status.keys });
     if !args.temporary {
         record_completion(&client, completed).await;
     }
@@ -88,36 +91,53 @@ pub(super) struct DownloadedFile {
     pub(super) header: SealedFileHeader,
     /// The key that opens it, if this command knows it.
     pub(super) key: Option<WrapKey>,
+    has_history: bool,
 }
 
-/// Requests a sealed file from the node and saves it.
+/// Requests a sealed file from the node and saves it. Only a backup has a choice of `history`.
 pub(super) async fn download_sealed(
     client: &LocalClient,
     path: &str,
     file: &Path,
     seal: &SealArgs,
-    with_history: bool,
+    mut history: Option<bool>,
 ) -> Result<DownloadedFile, CliError> {
     if file.exists() {
         return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
     let target = open_file::choose_recipient(seal)?;
     let recipient = target.recipient.to_string();
-    // The export of a configuration refuses the field.
-    let body = if with_history {
-        json!({ "recipient": recipient, "history": true })
-    } else {
-        json!({ "recipient": recipient })
+    let saved = 'attempts: loop {
+        let body = match history {
+            Some(history) => json!({ "recipient": recipient, "history": history }),
+            None => json!({ "recipient": recipient }),
+        };
+        let mut download = client.stream_post(path, &body).await?;
+        if let Some(warning) = download.header("passquorum-warning") {
+            eprint_line(&format!("warning: {warning}"));
+            history = history.and(Some(false));
+        }
+        let mut saved = NewSecretFile::create(file)?;
+        loop {
+            match download.next_chunk().await {
+                Ok(Some(chunk)) => saved.write_all(&chunk)?,
+                Ok(None) => break 'attempts saved,
+                // The node can find the history damaged only when it gets there.
+                Err(error) if history == Some(true) => {
+                    eprint_line(&format!(
+                        "warning: the backup broke off ({error}), and is taken again without the history; see passquorum history status"
+                    ));
+                    history = Some(false);
+                    break;
+                }
+                Err(error) => return Err(error.into()),
+            }
+        }
     };
-    let mut download = client.stream_post(path, &body).await?;
-    let mut saved = NewSecretFile::create(file)?;
-    while let Some(chunk) = download.next_chunk().await? {
-        saved.write_all(&chunk)?;
-    }
     let header = SealedFile::read(BufReader::new(saved.reader()?));
     let header = header.map_err(|error| open_file::file_error(file, &error))?.header().clone();
     target.print_generated_passphrase();
-    Ok(DownloadedFile { file: saved, header, key: target.key })
+    Ok(DownloadedFile { file: saved, header, key: target.key, has_history: history == Some(true) })
 }
 
 fn verify(args: &VerifyArgs) -> Result<(), CliError> {

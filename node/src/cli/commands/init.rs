@@ -1,10 +1,12 @@
 //! `init`: creates a new realm with this host as its first node.
 
 use super::{CliError, eprint_line, first_steps, input_file, join, print_line};
+use crate::background::backup;
 use crate::cli::args::InitArgs;
 use crate::config::{NodeConfig, file};
 use crate::host::env::{NodeEnv, SystemClock};
 use crate::host::secret_file;
+use crate::keys::backup_key;
 use crate::keys::bootstrap::{FIRST_NODE, RealmBootstrap};
 use crate::keys::ca::NewCa;
 use crate::keys::keyring::Keyring;
@@ -13,6 +15,7 @@ use crate::server::compose;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, random_uuid};
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::backups::{BackupChange, BackupKeyStep};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::placement::PlacementChange;
 use passquorum_domain::types::ids::RequestId;
@@ -25,7 +28,15 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     let config = join::new_node_config(&args.node)?;
     let ca = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
     let ca = ca.map(|(certificate, key)| load_ca(certificate, key)).transpose()?;
-    let keyring = create_realm(&config, RealmConfig::empty(), ca).await?;
+    let env = NodeEnv::system()?;
+    let schedule = async |cluster: &Cluster, _: &Keyring| schedule_backups(&env, &config, cluster).await;
+    let keyring = create_realm_with(&env, &config, RealmConfig::empty(), ca, schedule).await?;
+    let backups = backup::resolve_folder("", config.data.path());
+    if let Err(problem) = backup::test_folder(&backups, FIRST_NODE, config.data.path()) {
+        eprint_line(&format!(
+            "warning: {problem}; create that folder for this user, or its backups will fail"
+        ));
+    }
     let link = setup::first_link(&keyring, config.site_url.as_str(), SystemClock.now())?;
     if args.node.output.json {
         return print_line(&serde_json::json!({ "node": 1, "link": link }).to_string());
@@ -44,8 +55,28 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     print_line(
         "the browser will warn about this node's own certificate until you install one that it trusts",
     )?;
-    print_line("after the set-up, the dashboard lists what is left to do, such as backups and more nodes")?;
+    print_line(&format!(
+        "the node writes a daily backup to {}; once it runs, take the key that opens them off this host: passquorum backup key export FILE",
+        backups.display()
+    ))?;
+    print_line(
+        "after the set-up, the dashboard lists what is left to do, such as a mail server and more nodes",
+    )?;
     print_line("at any time, this names the next step: passquorum status")
+}
+
+async fn schedule_backups(env: &NodeEnv, config: &NodeConfig, cluster: &Cluster) -> Result<(), CliError> {
+    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
+    let recipient = backup_key::load_or_create(&folder, env.entropy.as_ref())?.to_string();
+    let change = BackupChange::Key { node: FIRST_NODE, recipient, step: BackupKeyStep::Created };
+    cluster.propose(operator_command(env, Action::Backup(change))).await??;
+    Ok(())
+}
+
+fn operator_command(env: &NodeEnv, action: Action) -> Command {
+    let at = env.clock.now();
+    let request = RequestId::internal(at, random_uuid(env.entropy.as_ref()));
+    Command { request, at, actor: Actor::LocalOperator(FIRST_NODE), detail: None, action }
 }
 
 /// Reads the files of the operator's own CA.
@@ -57,7 +88,7 @@ pub(super) fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError>
         .map_err(|error| CliError::usage(error.to_string()))
 }
 
-/// Creates the realm and writes everything that `run` needs. Returns the realm key, so that the caller can encrypt
+/// Creates a realm without backups, and writes everything that `run` needs. Returns the realm key, so that the caller can encrypt
 /// its first secrets.
 pub(super) async fn create_realm(
     config: &NodeConfig,
@@ -95,11 +126,7 @@ pub(super) async fn create_realm_with(
         cluster.propose(bootstrap.certify).await??;
         // A new realm never has to run an earlier program.
         cluster.finalise_upgrade(Actor::LocalOperator(FIRST_NODE)).await?;
-        let command = |action| {
-            let at = env.clock.now();
-            let request = RequestId::internal(at, random_uuid(env.entropy.as_ref()));
-            Command { request, at, actor: Actor::LocalOperator(FIRST_NODE), detail: None, action }
-        };
+        let command = |action| operator_command(env, action);
         if let Some(zone) = config.initial_zone.clone() {
             cluster.propose(command(Action::PlaceNode(FIRST_NODE, PlacementChange::Zone(zone)))).await??;
         }

@@ -113,8 +113,11 @@ pub(super) fn webhooks() -> impl Strategy<Value = Vec<Webhook>> {
             let credential = has_token.then(|| secret.clone());
             let token_url = has_token.then(|| "https://id.example/token".parse().unwrap());
             let token_client = if has_token { "client".to_owned() } else { String::new() };
+            let path = url.clear_path().filter(|_| id.as_u128() % 3 == 0).map(|_| secret.clone());
+            let url = if path.is_some() { url.without_path() } else { url };
             let plain = Webhook::new(WebhookId(id), name, url);
             Webhook {
+                path,
                 secret,
                 events,
                 authorities: ca_pem,

@@ -33,8 +33,9 @@ const SPAN_FIELDS: [&str; 9] = [
 ];
 
 /// Fields whose text is a sealed value.
-const SEALED_FIELDS: [&str; 7] = [
+const SEALED_FIELDS: [&str; 8] = [
     "scim.token",
+    "].path",
     "].credential",
     "bind_password",
     "login.password",

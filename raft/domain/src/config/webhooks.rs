@@ -1,6 +1,7 @@
 //! Checks webhooks, and hides parts of their addresses.
 //!
-//! Path and query of an address may hold a token. For readers who may not see it, [`REDACTED_PATH`] stands in their place.
+//! Path and query of an address may hold a token. [`REDACTED_PATH`] stands in their place once they are sealed, and
+//! until then for readers who may not see it.
 //! When such an address is saved again, [`REDACTED_PATH`] stands for what the realm has stored.
 
 use super::{
@@ -13,6 +14,18 @@ use std::collections::BTreeSet;
 const REDACTED_PATH: &str = "/(kept)";
 
 impl ReceiverUrl {
+    #[must_use]
+    pub fn is_redacted(&self) -> bool {
+        matches!(self, Self::Http(url) if url.path() == REDACTED_PATH)
+    }
+
+    /// Path and query, if the address has any in clear.
+    #[must_use]
+    pub fn clear_path(&self) -> Option<String> {
+        let Self::Http(url) = self else { return None };
+        Some(url.path()).filter(|path| path != "/" && path != REDACTED_PATH)
+    }
+
     /// The address with its path and query hidden, since they may hold a secret.
     #[must_use]
     pub fn without_path(&self) -> Self {
@@ -36,11 +49,30 @@ impl Webhook {
     /// returned unchanged.
     #[must_use]
     pub fn resolve_redacted_url(stored: &[Self], id: WebhookId, url: &ReceiverUrl) -> Option<ReceiverUrl> {
-        if !matches!(url, ReceiverUrl::Http(url) if url.path() == REDACTED_PATH) {
+        if !url.is_redacted() {
             return Some(url.clone());
         }
         let stored = stored.iter().find(|stored| stored.id == id && stored.url.without_path() == *url);
         stored.map(|stored| stored.url.clone())
+    }
+}
+
+impl ConfigChange {
+    pub fn webhooks_mut(&mut self) -> &mut [Webhook] {
+        match self {
+            Self::SetGeneral(general) => &mut general.webhooks,
+            Self::Replace(config) => &mut config.general.webhooks,
+            _ => &mut [],
+        }
+    }
+
+    pub(crate) fn has_sealed_webhook_path(&self) -> bool {
+        let general = match self {
+            Self::SetGeneral(general) => general,
+            Self::Replace(config) => &config.general,
+            _ => return false,
+        };
+        general.webhooks.iter().any(|webhook| webhook.path.is_some())
     }
 }
 
@@ -50,26 +82,24 @@ impl RealmConfig {
     pub fn without_webhook_paths(&self) -> Self {
         let mut redacted = self.clone();
         for webhook in &mut redacted.general.webhooks {
-            webhook.url = webhook.url.without_path();
+            (webhook.url, webhook.path) = (webhook.url.without_path(), None);
         }
         redacted
     }
 
     /// Replaces the placeholders in a change's webhook addresses with the stored paths. Returns a problem for each
-    /// placeholder that has no stored path.
+    /// placeholder that has neither a stored path nor a sealed one beside it.
     pub fn restore_webhook_paths(
         &self,
         mut change: ConfigChange,
     ) -> Result<ConfigChange, Vec<ConfigProblem>> {
-        let webhooks = match &mut change {
-            ConfigChange::SetGeneral(general) => &mut general.webhooks,
-            ConfigChange::Replace(config) => &mut config.general.webhooks,
-            _ => return Ok(change),
-        };
         let mut problems = Vec::new();
-        for (index, webhook) in webhooks.iter_mut().enumerate() {
+        for (index, webhook) in change.webhooks_mut().iter_mut().enumerate() {
+            if webhook.path.is_some() || !webhook.url.is_redacted() {
+                continue;
+            }
             match Webhook::resolve_redacted_url(&self.general.webhooks, webhook.id, &webhook.url) {
-                Some(url) => webhook.url = url,
+                Some(url) => (webhook.url, webhook.path) = (url, webhook.stored_path(&self.general.webhooks)),
                 None => problems.push(ConfigProblem {
                     field: format!("general.webhooks[{index}].url"),
                     message: Webhook::NO_STORED_URL_MESSAGE.to_owned(),
@@ -153,6 +183,7 @@ mod tests {
             id: WebhookId(Uuid::from_u128(number)),
             name: format!("SIEM {number}"),
             url: "https://siem.corp.example/in".parse().unwrap(),
+            path: None,
             secret: Sealed(Blob::from(&b"sealed"[..])),
             events: [EventGroup::Everything].into(),
             authorities: String::new(),

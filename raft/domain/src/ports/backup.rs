@@ -22,6 +22,8 @@ pub enum BackupError {
     /// The state cannot be known to be current.
     #[error(transparent)]
     Read(#[from] ReadError),
+    #[error("cannot store the private key for backups: {0}")]
+    KeyFile(String),
     /// An internal error.
     #[error("the backup was interrupted: {0}")]
     Interrupted(String),
@@ -33,7 +35,7 @@ impl BackupError {
         match self {
             Self::BadRecipient(_) => ErrorCode::BadInput,
             Self::Unavailable(_) => ErrorCode::Busy,
-            Self::Vault(_) | Self::Interrupted(_) => ErrorCode::Internal,
+            Self::Vault(_) | Self::KeyFile(_) | Self::Interrupted(_) => ErrorCode::Internal,
             Self::Propose(error) => error.code(),
             Self::Read(error) => error.code(),
         }
@@ -44,7 +46,7 @@ impl BackupError {
 #[async_methods]
 pub trait BackupService: Send + Sync {
     /// Commits an audit record for the actor, then starts a backup of the realm at one log index. It contains
-    /// every write that was acknowledged before. There is one backup at a time.
+    /// every write that was acknowledged before. There is one backup at a time. It lacks a history that cannot be read.
     async fn start_backup(
         &self,
         actor: crate::state::audit::Actor,
@@ -61,6 +63,15 @@ pub trait BackupService: Send + Sync {
 
     /// Whether a folder is in this node's data directory, where the node writes no backups.
     fn is_in_data_dir(&self, folder: &str) -> bool;
+
+    /// The path that the folder of a schedule has on this node.
+    fn resolve_folder(&self, folder: &str) -> String;
+
+    /// Creates this node's part of a schedule's folder. The error says why the node cannot write there.
+    async fn test_folder(&self, folder: &str) -> Result<(), String>;
+
+    /// Returns the recipient of the private key in this node's data directory, which it creates if there is none.
+    async fn create_key(&self) -> Result<String, BackupError>;
 }
 
 /// A backup that is under way, piece by piece.
@@ -68,4 +79,9 @@ pub trait BackupService: Send + Sync {
 pub trait BackupFile: Send {
     /// The next piece; `None` after the last. Readers refuse a file without its last piece.
     async fn next_chunk(&mut self) -> Option<Result<Vec<u8>, BackupError>>;
+
+    /// Says that it lacks the requested history, and why.
+    fn warning(&self) -> Option<String> {
+        None
+    }
 }

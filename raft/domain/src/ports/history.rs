@@ -1,8 +1,8 @@
 //! The history: audit records beyond the window of the state, and the census that gives their users names.
 
 use crate::directory::DistinguishedName;
-use crate::state::audit::{Actor, ChainHash, EventOutcome};
-use crate::types::ids::{ConnectionId, KeyedHash, PolicyId};
+use crate::state::audit::{Actor, AuditRecord, ChainHash, EventOutcome};
+use crate::types::ids::{ConnectionId, KeyedHash, NodeId, PolicyId};
 use crate::types::time::Timestamp;
 use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
@@ -44,6 +44,15 @@ impl HistoryEntry {
     pub fn is_by_setup(&self) -> bool {
         matches!((&self.actor, self.event.as_str()), (Actor::Anonymous, "config.change"))
     }
+}
+
+/// An audit record with all that any format of a webhook needs, so that it can be sent after it has left the window.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FullRecord {
+    pub native: AuditRecord,
+    pub flat: HistoryEntry,
+    /// The node that the record is about, or that did the work.
+    pub node: Option<NodeId>,
 }
 
 /// The place of an entry in one store. Later entries have higher places.

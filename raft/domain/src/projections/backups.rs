@@ -10,7 +10,7 @@ use crate::types::utc;
 pub const MAX_MANUAL_AGE: Span = Span::days(7);
 /// The commands that start scheduled backups.
 const SCHEDULE_COMMANDS: &str =
-    "passquorum backup keygen FILE, then passquorum backup schedule set --history --recipient KEY";
+    "passquorum backup keygen FILE, then passquorum backup schedule set --recipient KEY";
 
 impl BackupStatus {
     fn completed(&self) -> impl Iterator<Item = &CompletedBackup> {
@@ -100,6 +100,23 @@ impl BackupStatus {
         }
     }
 
+    /// Asks for the private key to be taken off its node.
+    #[must_use]
+    pub fn key_request(&self) -> Option<String> {
+        let NodeBackupStatus { node, name, .. } =
+            self.nodes.iter().find(|one| Some(one.node) == self.key_holder)?;
+        Some(format!(
+            "The key that opens the backups is still on {name} (node {node}), and would be lost with it. On its host, run: passquorum backup key export FILE"
+        ))
+    }
+
+    /// Asks for the files to be copied off the hosts.
+    #[must_use]
+    pub fn copy_request(&self) -> Option<String> {
+        self.schedule.as_ref().filter(|schedule| schedule.command.is_none() && !schedule.off_host)?;
+        Some("Backups stay on the hosts of the nodes, and would be lost with them. Have them copied elsewhere, then run: passquorum backup schedule set --off-host".to_owned())
+    }
+
     /// How to get a new backup.
     #[must_use]
     pub fn remedy(&self) -> String {
@@ -121,13 +138,15 @@ impl BackupStatus {
     }
 
     fn node_finding(&self, status: &NodeBackupStatus, now: Timestamp) -> Option<Finding> {
-        self.schedule.as_ref()?;
+        let schedule = self.schedule.as_ref()?;
         let NodeBackupStatus { node, name, backups } = status;
         if let Some(failure) = &backups.failure {
-            let problem = if failure.has_file {
-                "wrote its backup, but could not pass it on or delete older ones"
-            } else {
-                "could not write its scheduled backup"
+            let problem = match backups.scheduled.as_ref().filter(|_| failure.has_file) {
+                None => "could not write its scheduled backup",
+                Some(last) if schedule.history && !last.file.history => {
+                    "wrote its backup without the history"
+                }
+                Some(_) => "wrote its backup, but could not pass it on or delete older ones",
             };
             let remedy = "Fix the cause on its host, then run: passquorum backup schedule run";
             let finding =
@@ -157,16 +176,9 @@ mod tests {
         let file = BackupSummary { path: String::new(), bytes: 1, history: false, keys: keys.clone() };
         let backups =
             NodeBackups { scheduled: Some(CompletedBackup { at: day(0), file }), ..NodeBackups::default() };
-        let schedule = every.map(|every| BackupSchedule {
-            recipient: String::new(),
-            folder: String::new(),
-            every,
-            keep: 1,
-            history: false,
-            command: None,
-        });
+        let schedule = every.map(|every| BackupSchedule { every, ..BackupSchedule::new(String::new()) });
         let nodes = vec![NodeBackupStatus { node: NodeId(1), name: "one".to_owned(), backups }];
-        BackupStatus { schedule, round: 0, keys, nodes }
+        BackupStatus { schedule, round: 0, keys, nodes, key_holder: None }
     }
 
     fn codes(status: &BackupStatus, now: Timestamp) -> Vec<FindingCode> {

@@ -13,6 +13,7 @@ use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 const MAX_FOLDER_BYTES: usize = 1024;
 /// When a node tries again after an attempt that left no file.
@@ -25,7 +26,8 @@ const TURN_TIMEOUT: Span = Span::minutes(2);
 pub struct BackupSchedule {
     /// A public key. Never that of a passphrase, which a DMZ node could then guess at.
     pub recipient: String,
-    /// Each node writes to a folder of its own in this one.
+    /// Each node writes to a folder of its own in this one. From feature level 12 it may be empty: each node then uses a
+    /// folder beside its data directory.
     pub folder: String,
     /// The time between two backups of one node.
     pub every: Span,
@@ -35,9 +37,29 @@ pub struct BackupSchedule {
     pub history: bool,
     /// The command of `node.toml` that gets each file.
     pub command: Option<Identifier>,
+    /// The operator says that the files leave the hosts without a command. From feature level 12.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub off_host: bool,
 }
 
 impl BackupSchedule {
+    /// The default folder of a node in `/var/lib/passquorum`, which the package and the image provide.
+    pub const PACKAGE_FOLDER: &str = "/var/lib/passquorum-backups";
+
+    /// The default schedule.
+    #[must_use]
+    pub fn new(recipient: String) -> Self {
+        Self {
+            recipient,
+            folder: String::new(),
+            every: Span::days(1),
+            keep: 7,
+            history: true,
+            command: None,
+            off_host: false,
+        }
+    }
+
     /// The first invalid field, and what to do about it.
     #[must_use]
     pub fn find_problem(&self) -> Option<(&'static str, &'static str)> {
@@ -45,7 +67,7 @@ impl BackupSchedule {
         let key = key.and_then(|key| BASE64URL_NOPAD.decode(key.as_bytes()).ok());
         if key.is_none_or(|key| key.len() != 32) {
             Some(("recipient", "use the public key that passquorum backup keygen prints: pqr1.…"))
-        } else if !self.folder.starts_with('/')
+        } else if !(self.folder.is_empty() || self.folder.starts_with('/'))
             || self.folder.len() > MAX_FOLDER_BYTES
             || self.folder.contains(char::is_control)
             || self.folder.split('/').any(|part| part == "..")
@@ -119,7 +141,7 @@ pub struct CompletedBackup {
 pub struct BackupFailure {
     pub at: Timestamp,
     pub message: String,
-    /// The file is complete. What failed is the command, or the deletion of old files.
+    /// The file is complete. What failed is its history, the command, or the deletion of old files.
     pub has_file: bool,
 }
 
@@ -150,6 +172,23 @@ pub struct BackupState {
     /// The recipients of the schedules that a theft has turned off.
     #[serde(default)]
     pub(crate) exposed_recipients: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) held_key: Option<HeldBackupKey>,
+}
+
+/// A private key that a node has created, and keeps until an operator confirms a copy.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct HeldBackupKey {
+    pub(crate) node: NodeId,
+    pub(crate) recipient: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BackupKeyStep {
+    /// Starts the default schedule, or replaces a key that has left the realm with its node. Otherwise it is refused.
+    Created,
+    Exported,
+    Confirmed,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -169,18 +208,35 @@ pub enum BackupChange {
         file: Option<BackupSummary>,
         failure: Option<String>,
     },
+    /// A step in the life of the private key that this node keeps.
+    Key {
+        node: NodeId,
+        recipient: String,
+        step: BackupKeyStep,
+    },
 }
 
 impl BackupChange {
     /// The longest path or message in a report.
     pub const MAX_TEXT_BYTES: usize = 4096;
 
-    /// The node whose backup this reports. No other node may propose it.
+    /// Whether the previous release would misread it.
+    #[must_use]
+    pub fn needs_twelfth_level(&self) -> bool {
+        match self {
+            Self::SetSchedule(Some(JsonDocument(schedule))) => {
+                schedule.folder.is_empty() || schedule.off_host
+            }
+            change => matches!(change, Self::Key { .. }),
+        }
+    }
+
+    /// The node whose backup or key this reports. No other node may propose it.
     #[must_use]
     pub fn reporter(&self) -> Option<NodeId> {
         match self {
             Self::SetSchedule(_) | Self::RunNow => None,
-            Self::Manual { node, .. } | Self::Scheduled { node, .. } => Some(*node),
+            Self::Manual { node, .. } | Self::Scheduled { node, .. } | Self::Key { node, .. } => Some(*node),
         }
     }
 }
@@ -193,6 +249,8 @@ pub enum BackupEvent {
     Requested,
     Completed(NodeId),
     Failed(NodeId),
+    KeyExported(NodeId),
+    KeyConfirmed(NodeId),
 }
 
 impl BackupEvent {
@@ -204,6 +262,10 @@ impl BackupEvent {
             Self::Requested => "Backup requested on every node".to_owned(),
             Self::Completed(node) => format!("Backup of node {node} completed"),
             Self::Failed(node) => format!("Backup of node {node} failed"),
+            Self::KeyExported(node) => format!("Private key for backups exported from node {node}"),
+            Self::KeyConfirmed(node) => {
+                format!("Copy of the private key for backups confirmed on node {node}")
+            }
         }
     }
 }
@@ -224,9 +286,18 @@ pub struct BackupStatus {
     pub keys: BackupKeys,
     /// The active voters and site learners, by id.
     pub nodes: Vec<NodeBackupStatus>,
+    /// The node that has the schedule's private key, until an operator confirms a copy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key_holder: Option<NodeId>,
 }
 
 impl BackupStatus {
+    /// Whether the only known copy of the schedule's private key has left the realm with its node.
+    #[must_use]
+    pub fn is_key_lost(&self) -> bool {
+        self.key_holder.is_some_and(|holder| self.nodes.iter().all(|one| one.node != holder))
+    }
+
     /// If a backup is due on this node: how long it waits for the nodes before it that are due too.
     #[must_use]
     pub fn turn_delay(&self, node: NodeId, now: Timestamp) -> Option<Span> {
@@ -263,11 +334,23 @@ impl RealmState {
             name: instance.name.clone(),
             backups: stored.and_then(|stored| stored.nodes.get(&instance.id)).cloned().unwrap_or_default(),
         });
+        let schedule = stored.and_then(|stored| stored.schedule.clone());
+        let held_key = stored.and_then(|stored| stored.held_key.as_ref()).zip(schedule.as_ref());
         BackupStatus {
-            schedule: stored.and_then(|stored| stored.schedule.clone()),
+            key_holder: held_key
+                .filter(|(key, schedule)| key.recipient == schedule.recipient)
+                .map(|(key, _)| key.node),
+            schedule,
             round: stored.map_or(0, |stored| stored.round),
             keys: BackupKeys { generation, ca: ca.unwrap_or_default(), offline },
             nodes: nodes.collect(),
+        }
+    }
+
+    /// For a restore, whose operator has just shown the private key of this recipient.
+    pub fn confirm_backup_key(&mut self, recipient: &str) {
+        if let Some(backups) = &mut self.backups {
+            Arc::make_mut(backups).held_key.take_if(|key| key.recipient == recipient);
         }
     }
 
@@ -289,9 +372,7 @@ mod tests {
     const MIDNIGHT: Timestamp = Timestamp(Span::days(20_000).0);
 
     fn schedule() -> BackupSchedule {
-        let recipient = format!("pqr1.{}", BASE64URL_NOPAD.encode(&[9; 32]));
-        let folder = "/backups".to_owned();
-        BackupSchedule { recipient, folder, every: Span::days(1), keep: 7, history: false, command: None }
+        BackupSchedule::new(format!("pqr1.{}", BASE64URL_NOPAD.encode(&[9; 32])))
     }
 
     /// Three nodes, each with a backup from midnight.
@@ -301,7 +382,13 @@ mod tests {
         let scheduled = Some(CompletedBackup { at: MIDNIGHT, file });
         let backups = NodeBackups { scheduled, ..NodeBackups::default() };
         let node = |id| NodeBackupStatus { node: NodeId(id), name: String::new(), backups: backups.clone() };
-        BackupStatus { schedule: Some(schedule()), round: 0, keys, nodes: [1, 2, 3].map(node).into() }
+        BackupStatus {
+            schedule: Some(schedule()),
+            round: 0,
+            keys,
+            nodes: [1, 2, 3].map(node).into(),
+            key_holder: None,
+        }
     }
 
     /// How many nodes each node waits for.

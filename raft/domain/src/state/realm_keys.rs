@@ -257,8 +257,9 @@ pub(crate) fn with_resealed(config: &RealmConfig, old: &Sealed, new: &Sealed) ->
         }
     }
     let webhooks = next.general.webhooks.iter_mut();
-    let webhook_secrets =
-        webhooks.flat_map(|webhook| std::iter::once(&mut webhook.secret).chain(&mut webhook.credential));
+    let webhook_secrets = webhooks.flat_map(|webhook| {
+        std::iter::once(&mut webhook.secret).chain(&mut webhook.credential).chain(&mut webhook.path)
+    });
     for secret in webhook_secrets.filter(|secret| **secret == *old) {
         *secret = new.clone();
         found = true;

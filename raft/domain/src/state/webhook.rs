@@ -5,7 +5,8 @@
 
 use super::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
-use crate::types::ids::WebhookId;
+use crate::types::ids::{Revision, WebhookId};
+use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use crate::webhook::{EventGroup, Webhook};
 use serde::{Deserialize, Serialize};
@@ -132,6 +133,14 @@ pub enum WebhookStep {
     Started,
 }
 
+/// Replaces a path that these revisions have had in clear since before feature level 12.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SealedWebhookPath {
+    pub webhook: WebhookId,
+    pub revisions: Vec<Revision>,
+    pub path: Sealed,
+}
+
 /// A range of the audit, with the records for one webhook. The same two ends give the same records, as long
 /// as the window has them.
 #[derive(Debug, PartialEq, Eq)]
@@ -149,12 +158,6 @@ pub struct WebhookBatch<'s> {
 impl WebhookBatch<'_> {
     /// The maximum number of records in a batch.
     pub const MAX_RECORDS: usize = 100;
-
-    /// Whether there is nothing to send.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.records.is_empty() && self.missed == 0
-    }
 }
 
 /// A configured webhook with its delivery status.
@@ -162,15 +165,18 @@ impl WebhookBatch<'_> {
 pub struct WebhookStatus<'s> {
     pub webhook: &'s Webhook,
     pub progress: &'s WebhookProgress,
-    /// How many records wait for it.
+    /// How many records wait for it. Those that have left the window count whether or not it selects them.
     pub waiting: usize,
 }
 
-/// Whether a webhook receives a record. It receives its own test, whichever events it selects.
-fn selects_record(webhook: &Webhook, record: &AuditRecord) -> bool {
-    record.event == AuditEvent::WebhookTested(webhook.id)
-        || webhook.events.contains(&EventGroup::Everything)
-        || webhook.events.contains(&record.event.group())
+impl Webhook {
+    /// Whether it receives a record. It receives its own test, whichever events it selects.
+    #[must_use]
+    pub fn selects(&self, record: &AuditRecord) -> bool {
+        record.event == AuditEvent::WebhookTested(self.id)
+            || self.events.contains(&EventGroup::Everything)
+            || self.events.contains(&record.event.group())
+    }
 }
 
 impl RealmState {
@@ -185,35 +191,38 @@ impl RealmState {
         let webhooks = self.config.iter().flat_map(|config| &config.general.webhooks);
         webhooks.filter_map(move |webhook| {
             let progress = self.webhook_progress(webhook.id)?;
-            let waiting =
-                self.audit_after(progress.position).filter(|record| selects_record(webhook, record)).count();
+            let in_window =
+                self.audit_after(progress.position).filter(|record| webhook.selects(record)).count();
+            let evicted = usize::try_from(self.last_evicted().saturating_sub(progress.position));
+            let waiting = in_window.saturating_add(evicted.unwrap_or(usize::MAX));
             Some(WebhookStatus { webhook, progress, waiting })
         })
     }
 
-    /// The next batch for a webhook, up to a record or to the last one; `None` if it has received all.
+    /// The last record that no webhook waits for.
     #[must_use]
-    pub fn next_batch(&self, webhook: &Webhook, until: Option<u64>) -> Option<WebhookBatch<'_>> {
-        self.batch_after(webhook, self.webhook_progress(webhook.id)?.position, until)
+    pub fn last_delivered_record(&self) -> u64 {
+        self.webhooks.values().map(|progress| progress.position).min().unwrap_or(self.totals.audit_seq)
     }
 
-    /// The same from a given position, which a removed webhook no longer has in the state.
+    fn last_evicted(&self) -> u64 {
+        self.audit.keys().next().map_or(self.totals.audit_seq, |first| first.saturating_sub(1))
+    }
+
+    /// What the window has for a webhook after a position, up to a record or to the last one; `None` if it has received all.
     #[must_use]
     pub fn batch_after(&self, webhook: &Webhook, after: u64, until: Option<u64>) -> Option<WebhookBatch<'_>> {
         let last = until.unwrap_or(u64::MAX).min(self.totals.audit_seq);
         if last <= after {
             return None;
         }
-        let last_evicted = self.audit.keys().next().map_or(last, |first| first.saturating_sub(1));
         let candidates = self.audit_after(after).take_while(|record| record.seq <= last);
-        let records: Vec<_> = candidates
-            .filter(|record| selects_record(webhook, record))
-            .take(WebhookBatch::MAX_RECORDS)
-            .collect();
+        let records: Vec<_> =
+            candidates.filter(|record| webhook.selects(record)).take(WebhookBatch::MAX_RECORDS).collect();
         let to = match records.last() {
             Some(record) if records.len() == WebhookBatch::MAX_RECORDS => record.seq,
             _ => last,
         };
-        Some(WebhookBatch { after, to, missed: last_evicted.min(last).saturating_sub(after), records })
+        Some(WebhookBatch { after, to, missed: self.last_evicted().min(last).saturating_sub(after), records })
     }
 }

@@ -8,6 +8,7 @@ pub mod syslog;
 use super::audit_text;
 use data_encoding::HEXLOWER;
 use passquorum_domain::ports::Vault;
+use passquorum_domain::ports::history::FullRecord;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord, EventOutcome};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
@@ -31,7 +32,7 @@ pub struct SiemRecord {
     pub seq: u64,
     #[serde(serialize_with = "write_time")]
     pub time: Timestamp,
-    pub event: &'static str,
+    pub event: String,
     pub outcome: EventOutcome,
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -110,6 +111,12 @@ fn user_for_detail(record: &AuditRecord, detail: RecordDetail) -> Option<KeyedHa
     }
 }
 
+/// A record of the state's window.
+pub fn full_record(state: &RealmState, vault: &dyn Vault, record: &AuditRecord) -> FullRecord {
+    let flat = audit_text::history_entry(vault, &state.flatten_record(record));
+    FullRecord { native: record.clone(), flat, node: related_node(state, record) }
+}
+
 impl SiemRecord {
     /// The flat form of a record of the state's window.
     pub fn from_audit(
@@ -118,8 +125,10 @@ impl SiemRecord {
         record: &AuditRecord,
         disclosure: &DisclosedData,
     ) -> Self {
-        let flat = state.flatten_record(record);
-        let entry = audit_text::history_entry(vault, &flat);
+        Self::new(&full_record(state, vault, record), disclosure)
+    }
+
+    pub fn new(FullRecord { native: record, flat, node }: &FullRecord, disclosure: &DisclosedData) -> Self {
         let allows = |detail| disclosure.details.contains(&detail);
         let name = |detail| {
             disclosure.names.get(&user_for_detail(record, detail)?).filter(|_| allows(detail)).cloned()
@@ -128,28 +137,28 @@ impl SiemRecord {
         Self {
             seq: record.seq,
             time: record.at,
-            event: flat.event,
+            event: flat.event.clone(),
             outcome: flat.outcome,
-            text: entry.text,
-            node: related_node(state, record),
+            text: flat.text.clone(),
+            node: *node,
             actor,
             actor_id,
             subject: record.subject.map(|subject| subject.to_hex()),
             person: name(RecordDetail::Person),
             operator: name(RecordDetail::Operator),
-            note: entry.note.filter(|note| allows(RecordDetail::Note) && !note.is_empty()),
+            note: flat.note.clone().filter(|note| allows(RecordDetail::Note) && !note.is_empty()),
             truncated: false,
             previous: Some(HEXLOWER.encode(&record.previous)),
             hash: Some(HEXLOWER.encode(&record.hash)),
         }
     }
 
-    /// Stands for the `missed` records up to `seq`, which left the window before they were sent.
+    /// Stands for the `missed` records up to `seq`, which neither the window nor the history has.
     pub fn gap(seq: u64, missed: u64, time: Timestamp) -> Self {
         Self {
             seq,
             time,
-            event: "audit.gap",
+            event: "audit.gap".to_owned(),
             outcome: EventOutcome::Failure,
             text: format!("{missed} records left the audit before they were sent"),
             node: None,
@@ -215,7 +224,7 @@ fn actor_kind_and_id(actor: &Actor) -> (ActorKind, Option<String>) {
 }
 
 /// The node that a record is about, or that did the work. Most records do not say.
-fn related_node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
+pub fn related_node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
     match (&record.event, &record.actor) {
         (AuditEvent::TicketOpened(id, _) | AuditEvent::TicketClosed(id, _), _) => {
             state.ticket(*id).map(|ticket| ticket.node)

@@ -1,15 +1,19 @@
 //! Finalises an upgrade: shows what the raise to the next feature level changes, has it made, and records whom it must not stop.
 
+mod backups;
 mod kept_users;
 mod outside;
 
 use super::safeguards::{Safeguard, protections};
+use super::webhook_paths;
 use crate::error::AppError;
 use crate::notify::alerts;
 use crate::ports::Ports;
+use backups::BackupUpgrade;
 use kept_users::KeptUsers;
 use passquorum_domain::config::{ObjectDifference, RealmConfig, diff_configs};
 use passquorum_domain::ports::MembershipError;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::allowance::RealmAllowance;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::Rejection;
@@ -20,6 +24,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 const ALWAYS_NOTE: &str = "Without a list of company networks, only private addresses are inside. A replaced password is refused, and a new phone number that its user can write in the directory is no proof.";
+const WEBHOOK_NOTE: &str = "Turns on: encryption of path and query in the addresses of webhooks. Older log files and snapshots still have them in clear, so replace a token that they hold.";
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -72,7 +77,12 @@ pub async fn finalise(
     let mut response =
         FinaliseResponse { level: state.level(), revision: config.revision, ..FinaliseResponse::default() };
     let is_raised = state.level().has_safe_defaults();
+    response.notes.extend(BackupUpgrade::plan(&state).map(|upgrade| upgrade.describe(ports)));
+    response.notes.extend((!webhook_paths::find_clear(&state).is_empty()).then(|| WEBHOOK_NOTE.to_owned()));
     if is_raised && !state.awaits_allowances() {
+        if !request.dry_run {
+            protect_data(ports, actor, &state, &state).await?;
+        }
         return Ok(response);
     }
     if !is_raised {
@@ -95,6 +105,7 @@ pub async fn finalise(
         response.level =
             ports.upgrades.finalise_upgrade(actor.clone()).await.map_err(FinaliseError::Raise)?;
         let raised = ports.current_state().await?;
+        protect_data(ports, actor, &state, &raised).await?;
         if raised.awaits_allowances() {
             users.commit(ports, actor).await?;
         }
@@ -106,7 +117,7 @@ pub async fn finalise(
         .into_iter()
         .chain(allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users)))
         .collect();
-    response.notes = describe_gains(config, &next).chain(kept.clone()).collect();
+    response.notes.extend(describe_gains(config, &next).chain(kept.clone()));
     response.protected_accounts = users.protected_names;
     if request.dry_run {
         response.notes.extend(blockers);
@@ -116,6 +127,22 @@ pub async fn finalise(
         alerts::report(ports, actor, &text, &format!("revision {}", response.revision)).await;
     }
     Ok(response)
+}
+
+/// The raise cannot do this, because it needs keys. The paths come first, so that no new backup has them in clear.
+async fn protect_data(
+    ports: &Ports,
+    actor: &Actor,
+    before: &RealmState,
+    raised: &RealmState,
+) -> Result<(), AppError> {
+    webhook_paths::seal_stored(ports, actor, raised).await?;
+    // An operator may have changed the schedule while the directory was read.
+    let is_unchanged = before.backup_status().round == raised.backup_status().round;
+    match BackupUpgrade::plan(before).filter(|_| is_unchanged) {
+        Some(upgrade) => upgrade.commit(ports, actor).await,
+        None => Ok(()),
+    }
 }
 
 fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<Item = String> {

@@ -55,11 +55,15 @@ pub(super) fn collect(
             );
         }
     }
+    let backups = state.backup_status();
     let backup_codes = [FindingCode::BackupFailing, FindingCode::BackupOld, FindingCode::BackupLacksKey];
     if !backup_codes.iter().any(|code| findings.contains(code))
-        && let Err(problem) = state.backup_status().check_current(now)
+        && let Err(problem) = backups.check_current(now)
     {
-        add(problem, "Set up backups", "/admin/#backups");
+        add(problem, "View the backups", "/admin/#backups");
+    }
+    for request in backups.key_request().into_iter().chain(backups.copy_request()) {
+        add(request, "View the backups", "/admin/#backups");
     }
     if safeguards::location_advice(config).is_some() {
         add(

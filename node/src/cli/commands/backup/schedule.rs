@@ -1,10 +1,11 @@
 //! `backup schedule`: sets, shows and runs the backups that the nodes take by themselves.
 
 use crate::background::backup::is_inside;
-use crate::cli::args::{BackupScheduleCommand, OutputArgs};
+use crate::cli::args::{BackupScheduleCommand, OutputArgs, SetScheduleArgs};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, data_dir, eprint_line, local_data_dir, print_response};
 use crate::config::file;
+use crate::host::data_dir::DataDir;
 use http::Method;
 use passquorum_domain::state::backups::{
     BackupSchedule, BackupStatus, NodeBackupStatus, normalize_recipient,
@@ -24,20 +25,10 @@ const NO_CHECKSUM_NOTICE: &str = "this recipient has no checksum, so check the f
 
 pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> {
     match command {
-        BackupScheduleCommand::Set { output, recipient, folder, every, keep, history, command } => {
-            let has_checksum = recipient.matches('.').count() > 1;
-            let summary =
-                format!("a backup goes to {folder} every {every}; files kept: {keep}\n{SET_NOTICE}");
-            let notice = if has_checksum { summary } else { format!("{summary}\n{NO_CHECKSUM_NOTICE}") };
-            let recipient = normalize_recipient(&recipient)
-                .map_err(|error| CliError::usage(format!("--recipient: {error}")))?;
-            let schedule = BackupSchedule { recipient, folder, every, keep, history, command };
-            check_schedule(&schedule, &output)?;
-            send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, &notice).await
-        }
+        BackupScheduleCommand::Set(args) => set(&args).await,
         BackupScheduleCommand::Off(output) => {
             let message = "scheduled backups are off; existing files are kept";
-            send_change(&output, Method::DELETE, Vec::new(), message).await
+            send_change(&output, Method::DELETE, API_PATH, Vec::new(), message).await
         }
         BackupScheduleCommand::Show(output) => {
             let client = LocalClient::new(data_dir(&output.local.dir)?);
@@ -52,27 +43,79 @@ pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> 
     }
 }
 
-fn check_schedule(schedule: &BackupSchedule, output: &OutputArgs) -> Result<(), CliError> {
+async fn set(args: &SetScheduleArgs) -> Result<(), CliError> {
+    let output = &args.output;
     refuse_test_copy(output)?;
+    let status: BackupStatus = LocalClient::new(data_dir(&output.local.dir)?).get(API_PATH).await?;
+    let current = status.schedule;
+    let schedule = with_options(current.clone(), args)?;
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(CliError::usage(format!("--{field}: {remedy}")));
     }
-    // Each node checks the rest itself when it takes a backup.
-    let Some(data) = local_data_dir(&output.local.dir) else { return Ok(()) };
+    if let Some(data) = local_data_dir(&output.local.dir) {
+        check_host(&data, &schedule, current.as_ref(), args.force)?;
+    }
+    let mut notice = format!("{}\n{SET_NOTICE}", describe_schedule(&schedule));
+    if args.recipient.as_ref().is_some_and(|recipient| recipient.matches('.').count() < 2) {
+        notice = format!("{notice}\n{NO_CHECKSUM_NOTICE}");
+    }
+    let path = if args.force { format!("{API_PATH}?force=true") } else { API_PATH.to_owned() };
+    send_change(output, Method::PUT, &path, serde_json::to_vec(&schedule)?, &notice).await
+}
+
+fn with_options(current: Option<BackupSchedule>, args: &SetScheduleArgs) -> Result<BackupSchedule, CliError> {
+    if current.is_none() && args.recipient.is_none() {
+        return Err(CliError::usage(
+            "there is no schedule, so --recipient is needed; passquorum backup keygen FILE prints one",
+        ));
+    }
+    let current = current.unwrap_or_else(|| BackupSchedule::new(String::new()));
+    let recipient = args.recipient.as_deref().map_or(Ok(current.recipient), normalize_recipient);
+    let command = match args.command.as_deref() {
+        None => current.command,
+        Some("") => None,
+        Some(name) => Some(name.parse().map_err(|error| CliError::usage(format!("--command: {error}")))?),
+    };
+    Ok(BackupSchedule {
+        recipient: recipient.map_err(|error| CliError::usage(format!("--recipient: {error}")))?,
+        folder: args.folder.clone().unwrap_or(current.folder),
+        every: args.every.unwrap_or(current.every),
+        keep: args.keep.unwrap_or(current.keep),
+        history: args.history.choice().unwrap_or(current.history),
+        command,
+        off_host: args.off_host || (current.off_host && !args.no_off_host),
+    })
+}
+
+/// The node tests the folder itself, since it may run as another user and in a sandbox.
+fn check_host(
+    data: &DataDir,
+    schedule: &BackupSchedule,
+    current: Option<&BackupSchedule>,
+    force: bool,
+) -> Result<(), CliError> {
     if is_inside(Path::new(&schedule.folder), data.path()).unwrap_or(false) {
         let dir = data.path().display();
         return Err(CliError::usage(format!("--folder: use a folder outside the data directory {dir}")));
     }
-    // The node still writes its file, and other nodes may have the command.
-    if let Some(name) = &schedule.command
-        && file::load(&data).is_ok_and(|config| !config.commands.contains_key(name))
-    {
-        eprint_line(&format!(
-            "warning: {} has no command {name}, so this node cannot pass its files on; add it to [commands], and restart the node",
-            data.config_file().display()
-        ));
+    let is_missing = |name: &&_| file::load(data).is_ok_and(|config| !config.commands.contains_key(*name));
+    let Some(name) = schedule.command.as_ref().filter(is_missing) else { return Ok(()) };
+    let problem = format!(
+        "{} has no command {name}, so this node cannot pass its files on; add it to [commands], and restart the node",
+        data.config_file().display()
+    );
+    // Other nodes may have the command.
+    if force || current.is_some_and(|current| current.command == schedule.command) {
+        eprint_line(&format!("warning: {problem}"));
+        return Ok(());
     }
-    Ok(())
+    Err(CliError::failed(format!("{problem}. Nothing was changed; to save anyway, add --force")))
+}
+
+fn describe_schedule(BackupSchedule { folder, every, keep, history, .. }: &BackupSchedule) -> String {
+    let folder = if folder.is_empty() { "the folder beside each data directory" } else { folder };
+    let with = if *history { "with" } else { "without" };
+    format!("every {every} to {folder}, {with} the history; each node keeps {keep}")
 }
 
 fn refuse_test_copy(output: &OutputArgs) -> Result<(), CliError> {
@@ -87,11 +130,12 @@ fn refuse_test_copy(output: &OutputArgs) -> Result<(), CliError> {
 async fn send_change(
     output: &OutputArgs,
     method: Method,
+    path: &str,
     body: Vec<u8>,
     message: &str,
 ) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    let response = client.send(method, API_PATH, &[], body).await?;
+    let response = client.send(method, path, &[], body).await?;
     print_response(output, serde_json::from_slice(response.body())?, |response: ScheduleChangeResponse| {
         for warning in &response.warnings {
             eprint_line(&format!("warning: {warning}"));
@@ -136,13 +180,13 @@ fn format_status(status: &BackupStatus) -> Vec<String> {
     let mut lines = Vec::new();
     match &status.schedule {
         None => lines.push("no schedule; set one with: passquorum backup schedule set".to_owned()),
-        Some(BackupSchedule { recipient, folder, every, keep, history, command }) => {
-            let with = if *history { "with" } else { "without" };
-            lines.push(format!("every {every} to {folder}, {with} the history; each node keeps {keep}"));
-            lines.push(format!("recipient {recipient}"));
-            lines.extend(command.iter().map(|name| format!("command {name}")));
+        Some(schedule) => {
+            lines.push(describe_schedule(schedule));
+            lines.push(format!("recipient {}", schedule.recipient));
+            lines.extend(schedule.command.iter().map(|name| format!("command {name}")));
         }
     }
+    lines.extend(status.key_request().into_iter().chain(status.copy_request()));
     for NodeBackupStatus { node, name, backups } in &status.nodes {
         lines.push(format!("node {node} ({name})"));
         for (kind, backup) in [("scheduled", &backups.scheduled), ("manual", &backups.manual)] {

@@ -117,6 +117,7 @@ fn the_path_of_a_webhooks_address_is_seen_to_change_and_not_shown() {
             id: WebhookId(Uuid::from_u128(1)),
             name: "SIEM".to_owned(),
             url: url.parse().unwrap(),
+            path: None,
             secret: Sealed(Blob::from(&b"sealed"[..])),
             events: [EventGroup::Everything].into(),
             authorities: String::new(),

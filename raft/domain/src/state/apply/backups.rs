@@ -2,7 +2,10 @@
 
 use super::ApplyContext;
 use crate::state::audit::AuditEvent;
-use crate::state::backups::{BackupChange, BackupEvent, BackupFailure, BackupSummary, CompletedBackup};
+use crate::state::backups::{
+    BackupChange, BackupEvent, BackupFailure, BackupKeyStep, BackupSchedule, BackupState, BackupSummary,
+    CompletedBackup, HeldBackupKey,
+};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::ids::NodeId;
 use std::sync::Arc;
@@ -16,15 +19,23 @@ impl ApplyContext<'_> {
         let mut backups = self.state.backups.as_deref().cloned().unwrap_or_default();
         backups.nodes.retain(|node, _| is_member(*node));
         let event = match change {
-            BackupChange::SetSchedule(schedule) => {
-                backups.schedule = schedule.map(|document| document.0);
-                backups.round = backups.round.saturating_add(1);
-                backups.nodes.values_mut().for_each(|record| record.failure = None);
-                if backups.schedule.is_some() {
-                    BackupEvent::ScheduleSet
-                } else {
-                    BackupEvent::ScheduleRemoved
-                }
+            BackupChange::SetSchedule(schedule) => backups.set_schedule(schedule.map(|document| document.0)),
+            BackupChange::Key { node, recipient, step: BackupKeyStep::Created } => {
+                check_length(&recipient)?;
+                backups.held_key = Some(HeldBackupKey { node, recipient: recipient.clone() });
+                let schedule = match backups.schedule.take() {
+                    None => BackupSchedule::new(recipient),
+                    Some(schedule) if self.state.backup_status().is_key_lost() => {
+                        BackupSchedule { recipient, ..schedule }
+                    }
+                    Some(_) => return Err(Rejection::ConditionFailed { current: Some(backups.round) }),
+                };
+                backups.set_schedule(Some(schedule))
+            }
+            BackupChange::Key { node, step: BackupKeyStep::Exported, .. } => BackupEvent::KeyExported(node),
+            BackupChange::Key { node, recipient, step: BackupKeyStep::Confirmed } => {
+                backups.held_key.take_if(|key| key.recipient == recipient);
+                BackupEvent::KeyConfirmed(node)
             }
             BackupChange::RunNow if backups.schedule.is_none() => return Err(Rejection::NotFound),
             BackupChange::RunNow => {
@@ -61,6 +72,15 @@ impl ApplyContext<'_> {
         check_length(&file.keys.ca)?;
         check_length(file.keys.offline.as_deref().unwrap_or_default())?;
         Ok(CompletedBackup { at: self.at, file })
+    }
+}
+
+impl BackupState {
+    fn set_schedule(&mut self, schedule: Option<BackupSchedule>) -> BackupEvent {
+        self.schedule = schedule;
+        self.round = self.round.saturating_add(1);
+        self.nodes.values_mut().for_each(|record| record.failure = None);
+        if self.schedule.is_some() { BackupEvent::ScheduleSet } else { BackupEvent::ScheduleRemoved }
     }
 }
 

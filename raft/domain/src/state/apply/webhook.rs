@@ -1,12 +1,16 @@
-//! Each webhook's position in the audit: set when it is configured, and advanced by the leader.
+//! Each webhook's position in the audit, which the leader advances, and the sealing of paths that were stored in clear.
 
 use super::ApplyContext;
 use crate::config::RealmConfig;
+use crate::state::config_history::StoredRevision;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::webhook::{UnfinishedBatches, WebhookError, WebhookFailure, WebhookProgress, WebhookStep};
+use crate::state::webhook::{
+    SealedWebhookPath, UnfinishedBatches, WebhookError, WebhookFailure, WebhookProgress, WebhookStep,
+};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 impl ApplyContext<'_> {
     /// Starts each new webhook after the latest record, and drops the positions of removed ones.
@@ -24,6 +28,34 @@ impl ApplyContext<'_> {
                 .webhooks()
                 .insert(*id, WebhookProgress { position, ..WebhookProgress::default() });
         }
+    }
+
+    /// Makes no revision, since no setting changes. The raise before it has the audit record.
+    pub(super) fn seal_webhook_path(&mut self, sealed: &SealedWebhookPath) -> CommandOutcome {
+        if sealed.path.generation() != self.state.keys.as_ref().map(|keys| keys.sealing) {
+            return Err(Rejection::KeysChanged);
+        }
+        let with_path = |config: &RealmConfig| {
+            let mut next = config.clone();
+            let webhook = next.general.webhooks.iter_mut().find(|webhook| webhook.id == sealed.webhook)?;
+            webhook.url.clear_path()?;
+            (webhook.url, webhook.path) = (webhook.url.without_path(), Some(sealed.path.clone()));
+            Some(Arc::new(next))
+        };
+        for revision in &sealed.revisions {
+            if let Some(stored) = self.state.revisions.get(revision)
+                && let Some(config) = with_path(&stored.config)
+            {
+                let stored = StoredRevision::new(config, stored.origin.clone());
+                self.state.edit().revisions().insert(*revision, stored);
+            }
+        }
+        let current =
+            self.state.config.as_deref().filter(|config| sealed.revisions.contains(&config.revision));
+        if let Some(config) = current.and_then(with_path) {
+            *self.state.edit().config() = Some(config);
+        }
+        Ok(CommandEffect::Done)
     }
 
     /// Leaves no record in the audit, not even when it is refused: see [`crate::state::RealmState::apply`].

@@ -38,7 +38,7 @@ fn format_record(record: &SiemRecord) -> String {
         .filter_map(|(key, label, text)| Some(format!("{key}Label={label} {key}={}", escape_value(text?))));
     let extension = standard.chain(custom).collect::<Vec<_>>().join(" ");
     let severity = if record.is_warning() { 5 } else { 1 };
-    let event = record.event;
+    let event = record.event.as_str();
     let name = escape_header(&record.text);
     format!("CEF:0|{PRODUCT_NAME}|{PRODUCT_NAME}|{PRODUCT_VERSION}|{event}|{name}|{severity}|{extension}")
 }

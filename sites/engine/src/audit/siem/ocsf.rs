@@ -23,7 +23,7 @@ struct OcsfEvent<'r> {
     class_uid: u32,
     class_name: &'static str,
     activity_id: u32,
-    activity_name: &'static str,
+    activity_name: &'r str,
     type_uid: u32,
     time: u64,
     severity_id: u32,
@@ -45,7 +45,7 @@ struct OcsfEvent<'r> {
 struct OcsfMetadata<'r> {
     version: &'static str,
     product: OcsfProduct,
-    event_code: &'static str,
+    event_code: &'r str,
     sequence: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     uid: Option<&'r str>,
@@ -87,7 +87,7 @@ struct OcsfService {
 
 #[derive(Serialize)]
 struct OcsfEntity<'r> {
-    name: &'static str,
+    name: &'r str,
     #[serde(skip_serializing_if = "Option::is_none")]
     user: Option<OcsfUser<'r>>,
 }
@@ -109,7 +109,7 @@ pub fn format_line(record: &SiemRecord) -> String {
 }
 
 /// The class of an event, with the id and name of its activity there.
-fn classify(event: &'static str) -> (OcsfClass, u32, &'static str) {
+fn classify(event: &str) -> (OcsfClass, u32, &str) {
     use OcsfClass::{AccountChange, Authentication, EntityManagement};
     match event.split_once('.').unwrap_or((event, "")) {
         ("account", "enable") => (AccountChange, 2, "Enable"),
@@ -148,7 +148,7 @@ fn to_actor(record: &SiemRecord) -> OcsfActor<'_> {
 }
 
 fn to_event(record: &SiemRecord) -> OcsfEvent<'_> {
-    let (class, activity_id, activity_name) = classify(record.event);
+    let (class, activity_id, activity_name) = classify(&record.event);
     let (class_uid, class_name) = match class {
         OcsfClass::AccountChange => (3001, "Account Change"),
         OcsfClass::Authentication => (3002, "Authentication"),
@@ -190,7 +190,7 @@ fn to_event(record: &SiemRecord) -> OcsfEvent<'_> {
         metadata: OcsfMetadata {
             version: SCHEMA_VERSION,
             product: OcsfProduct { name: PRODUCT_NAME, vendor_name: PRODUCT_NAME, version: PRODUCT_VERSION },
-            event_code: record.event,
+            event_code: &record.event,
             sequence: record.seq,
             uid: record.hash.as_deref(),
             is_truncated: record.truncated,

@@ -124,6 +124,7 @@ declare! {
         id: harmless;
         name: harmless;
         url: warn(changed, OTHER_RECEIVER);
+        path: warn(changed, OTHER_RECEIVER);
         secret: harmless;
         events: warn(
             |before, after: &BTreeSet<_>| !after.contains(&EventGroup::Everything) && loses(before, after),
