@@ -816,7 +816,8 @@ class Recipes:
     def putBackupSchedule(self):
         schedule = {**self.RECIPIENT, "folder": "/dev/null/backups", "every": 86400000, "keep": 1}
         self.get("putBackupSchedule", [400], body={**schedule, "folder": "relative"})
-        self.get("putBackupSchedule", body=schedule)
+        self.get("putBackupSchedule", [400], body=schedule)
+        self.get("putBackupSchedule", body=schedule, query={"force": "true"})
         self.get("runBackups", [202])
 
     def removeBackupSchedule(self): self.get("removeBackupSchedule")

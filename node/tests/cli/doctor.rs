@@ -155,6 +155,10 @@ async fn a_newcomers_mistake_is_answered_with_the_next_command() {
 async fn doctor_tracks_backup_email_and_stopped_nodes() {
     let mut node = First::start().await;
     let dir = node.dir().to_owned();
+    // A new key outdates the backups that the node has taken by itself.
+    node.done("backup schedule run");
+    node.done("backup schedule off");
+    node.done("key offline rotate");
     let (_, report) = checked(&dir);
     assert_eq!((verdicts(&report, "backup"), verdicts(&report, "mail")), (vec!["warning"], vec!["note"]));
     assert_eq!(verdicts(&report, "certificates"), ["ok"; 3], "of the node, the site and the authority");

@@ -1,5 +1,7 @@
 //! Scheduled backups of three voters and a site learner, as real processes.
 
+mod first_day;
+
 use crate::joined::Joined;
 use crate::program::{Ran, run};
 use crate::realm::{Realm, until};
@@ -35,7 +37,7 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     let key = path("backup.key");
     let recipient = run(&["backup", "keygen", &key]).out.trim().to_owned();
     let set = |dir: &str, words: &[&str]| {
-        let common = ["set", "--recipient", &recipient, "--every", "30d", "--keep", "1", "--history"];
+        let common = ["set", "--recipient", &recipient, "--every", "30d", "--keep", "1"];
         schedule(dir, &[&common[..], words].concat())
     };
     let backups = path("backups");
@@ -44,8 +46,10 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     assert_eq!(set(&voter, &["--folder", "relative"]).code, 64);
     assert_eq!(set(&voter, &["--folder", &format!("{voter}/backups")]).code, 64);
     assert!(set(learner.data_dir(), &["--folder", &backups]).err.contains("PQ-NOT-THIS-NODE"));
+    assert_eq!(set(&voter, &["--folder", &backups, "--command", "upload"]).code, 1);
+    assert_eq!(status(&schedule(&voter, &["show"])).schedule, None);
     for is_changed in [true, false] {
-        let ran = set(&voter, &["--folder", &backups, "--command", "upload"]);
+        let ran = set(&voter, &["--folder", &backups, "--command", "upload", "--force"]);
         assert!(ran.out.contains(&format!("\"changed\":{is_changed}")), "{ran:?}");
         assert!(ran.err.contains("has no command upload"), "{ran:?}");
     }
@@ -74,7 +78,8 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     }
 
     // A file is no folder.
-    assert_eq!(set(&voter, &["--folder", &key]).code, 0);
+    assert_eq!(set(&voter, &["--folder", &key]).code, 1);
+    assert_eq!(set(&voter, &["--folder", &key, "--force"]).code, 0);
     let failed = schedule(&voter, &["run"]);
     assert_eq!(failed.code, 1, "{failed:?}");
     for (node, before) in status(&failed).nodes.iter().zip(&latest.nodes) {

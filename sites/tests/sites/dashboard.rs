@@ -11,8 +11,9 @@ use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::{Consensus as _, DirectoryErrorKind};
 use passquorum_domain::projections::findings::{Finding, FindingCode};
-use passquorum_domain::state::backups::{BackupChange, BackupSummary};
+use passquorum_domain::state::backups::{BackupChange, BackupKeyStep, BackupSchedule, BackupSummary};
 use passquorum_domain::state::command::Action;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::time::Span;
 use std::sync::atomic::Ordering;
 
@@ -75,6 +76,27 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
     assert!(
         page.contains("its disk is full") && page.contains("View the cluster") && page.contains("No backup")
     );
+}
+
+#[tokio::test]
+async fn it_asks_for_the_backup_key_and_for_a_copy_until_each_is_confirmed() {
+    let world = World::new();
+    let node = world.consensus.node_id();
+    let key = |step| BackupChange::Key { node, recipient: "key".to_owned(), step };
+    let copied = BackupSchedule { off_host: true, ..BackupSchedule::new("key".to_owned()) };
+    for (change, expected) in [
+        (key(BackupKeyStep::Created), [true, true]),
+        (key(BackupKeyStep::Exported), [true, true]),
+        (BackupChange::SetSchedule(Some(JsonDocument(copied))), [true, false]),
+        (key(BackupKeyStep::Confirmed), [false, false]),
+    ] {
+        world.consensus.apply(Action::Backup(change)).unwrap();
+        let page = first_page(&world).await;
+        assert_eq!(
+            ["The key that opens", "Backups stay on the hosts"].map(|text| page.contains(text)),
+            expected
+        );
+    }
 }
 
 #[tokio::test]

@@ -192,7 +192,11 @@ async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_
     assert!(page.html.contains("The test of First has no result yet"), "{}", page.html);
     let state = world.consensus.state();
     assert_eq!(
-        [first, second].map(|webhook| state.next_batch(&webhook, None).unwrap().records.len()),
+        [first, second].map(|webhook| state
+            .batch_after(&webhook, state.webhook_progress(webhook.id).unwrap().position, None)
+            .unwrap()
+            .records
+            .len()),
         [1, 0]
     );
 }

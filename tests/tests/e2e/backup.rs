@@ -203,12 +203,12 @@ async fn a_scheduled_backup_brings_apps_passkeys_answers_and_the_history_to_new_
     let key = world.dir.path().join("backup.key").display().to_string();
     let folder = world.dir.path().join("backups").display().to_string();
     let recipient = world.realm.passquorum(1, &["backup", "keygen", &key]).await.unwrap();
-    let set =
-        ["backup", "schedule", "set", "--history", "--recipient", recipient.trim(), "--folder", &folder];
+    let set = ["backup", "schedule", "set", "--recipient", recipient.trim(), "--folder", &folder];
     world.realm.passquorum(1, &set).await.unwrap();
     let file = wait::until("node 1 takes a backup by itself", LONG, || async {
         let status = run_for_json(&world, 1, &["backup", "schedule", "show", "--json"]).await?;
-        status["nodes"][0]["backups"]["scheduled"]["file"]["path"].as_str().map(str::to_owned)
+        let path = status["nodes"][0]["backups"]["scheduled"]["file"]["path"].as_str();
+        path.filter(|path| path.starts_with(&folder)).map(str::to_owned)
     })
     .await
     .unwrap();

@@ -126,8 +126,7 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
     }
     let backup =
         |args: &[&str]| read_stdout(bundle.runc(&["exec"]).args(["passquorum", "backup"]).args(args));
-    let recipient = backup(&["keygen", "backup.key"]);
-    backup(&["schedule", "set", "--every", "30d", "--recipient", recipient.trim()]);
+    assert!(backup(&["key", "export", "-"]).starts_with("pqk1."));
     backup(&["schedule", "run"]);
     assert_ne!(
         fs::read_dir(bundle.folder.join("rootfs/var/lib/passquorum-backups/node-1")).unwrap().count(),

@@ -1,6 +1,9 @@
 //! Tests of the webhook duty with real servers that follow instructions: what arrives, in which order, how often, and
 //! with which id.
 
+mod backlog;
+mod receiver;
+
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::host::fake_consensus::FakeConsensus;
@@ -12,6 +15,7 @@ use axum::Router;
 use axum::body::Bytes;
 use axum::response::IntoResponse as _;
 use axum::routing::post;
+use backlog::MemoryHistory;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
@@ -24,8 +28,9 @@ use passquorum_domain::state::command::NewNode;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::webhook::{EventGroup, SigningKey};
+use passquorum_domain::webhook::{EventGroup, RecordFormat, SigningKey};
 use passquorum_sites_engine::profiles::logon_names::NamesByHash;
+use receiver::{Does, Siem};
 use serde::Deserialize;
 use std::assert_matches;
 use std::collections::{BTreeSet, VecDeque};
@@ -90,133 +95,6 @@ impl LeaderReads for Cluster {
     }
 }
 
-/// How a server treats a message.
-#[derive(Clone, Copy)]
-enum Does {
-    Answer(u16),
-    /// Accepts the message, and answers when the test allows it.
-    Wait,
-    Hang,
-}
-
-#[derive(Debug, PartialEq)]
-struct Received {
-    id: String,
-    authorization: String,
-    body: Bytes,
-}
-
-#[derive(Deserialize)]
-struct Batch {
-    missed: u64,
-    records: Vec<AuditRecord>,
-}
-
-impl Received {
-    fn batch(&self) -> Batch {
-        serde_json::from_slice(&self.body).unwrap()
-    }
-}
-
-/// Notifies the test when the sender no longer waits for an answer.
-struct Waiting(UnboundedSender<()>);
-
-impl Drop for Waiting {
-    fn drop(&mut self) {
-        let _ = self.0.send(());
-    }
-}
-
-struct Siem {
-    webhook: WebhookId,
-    url: String,
-    /// The header `Authorization`, or `key` for the secret of a client that gets tokens.
-    credential: Option<&'static str>,
-    received: UnboundedReceiver<Received>,
-    left: UnboundedReceiver<()>,
-    /// Ends a [`Does::Wait`].
-    may: Arc<Notify>,
-    _stopper: ShutdownTrigger,
-}
-
-impl Siem {
-    /// A server that first treats messages in these ways, and then accepts everything.
-    async fn start(number: u128, does: &[Does]) -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let url = format!("http://{}/in?from=realm", listener.local_addr().unwrap());
-        let (receives, received) = mpsc::unbounded_channel();
-        let (leaves, left) = mpsc::unbounded_channel();
-        let next = Arc::new(Mutex::new(VecDeque::from(does.to_vec())));
-        let may = Arc::new(Notify::new());
-        let allowed = Arc::clone(&may);
-        let take = move |headers: HeaderMap, body: Bytes| async move {
-            let waiting = Waiting(leaves);
-            let authorization =
-                headers.get(header::AUTHORIZATION).map_or("", |value| value.to_str().unwrap()).to_owned();
-            receives.send(Received { id: checked(&headers, &body), authorization, body }).unwrap();
-            let next = next.lock().unwrap().pop_front();
-            match next.unwrap_or(Does::Answer(204)) {
-                Does::Answer(status) => {
-                    let status = StatusCode::from_u16(status).unwrap();
-                    (status, [(header::LOCATION, "/elsewhere")]).into_response()
-                }
-                Does::Wait => {
-                    allowed.notified().await;
-                    StatusCode::NO_CONTENT.into_response()
-                }
-                Does::Hang => {
-                    let _waiting = waiting;
-                    pending().await
-                }
-            }
-        };
-        let tokens = Arc::new(AtomicU32::new(0));
-        let token = move |form: String| async move {
-            assert!(form.ends_with("&client_id=pq&client_secret=key"), "{form}");
-            format!(r#"{{"access_token":"t{}"}}"#, tokens.fetch_add(1, Ordering::Relaxed))
-        };
-        let router = Router::new().route("/in", post(take)).route("/token", post(token));
-        let (stopper, stop) = shutdown::channel();
-        tokio::spawn(async move {
-            while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(connection::serve(stream, router.clone(), (), stop.clone()));
-            }
-        });
-        let webhook = WebhookId(uuid::Uuid::from_u128(number));
-        Self { webhook, url, credential: None, received, left, may, _stopper: stopper }
-    }
-
-    async fn next(&mut self) -> Received {
-        soon(self.received.recv()).await.unwrap()
-    }
-
-    /// The records of the next messages, up to this one.
-    async fn records(&mut self, last: u64) -> Vec<AuditRecord> {
-        let mut records: Vec<AuditRecord> = Vec::new();
-        while records.last().is_none_or(|record| record.seq < last) {
-            let batch = self.next().await.batch();
-            assert!(batch.missed == 0 && batch.records.len() <= 100);
-            records.extend(batch.records);
-        }
-        records
-    }
-}
-
-/// Checks the signature of a message as the standard describes, and returns its id.
-fn checked(headers: &HeaderMap, body: &[u8]) -> String {
-    let header = |name: &str| headers[name].to_str().unwrap().to_owned();
-    let id = header("webhook-id");
-    let time = header("webhook-timestamp");
-    let mut mac =
-        Hmac::<sha2::Sha256>::new_from_slice(SigningKey::parse(SECRET).unwrap().as_bytes()).unwrap();
-    mac.update(&[id.as_bytes(), b".", time.as_bytes(), b".", body].concat());
-    let signature = header("webhook-signature");
-    let signature = STANDARD.decode(signature.strip_prefix("v1,").unwrap()).unwrap();
-    mac.verify_slice(&signature).expect("the signature is right");
-    assert_eq!(header("content-type"), "application/json");
-    id
-}
-
 struct NoNames;
 
 #[async_methods]
@@ -228,6 +106,7 @@ impl LogonNames for NoNames {
 
 struct World {
     cluster: Arc<Cluster>,
+    history: Arc<MemoryHistory>,
     leads: watch::Sender<Leadership>,
     _duty: JoinSet<()>,
 }
@@ -262,7 +141,8 @@ impl World {
             let secret = bootstrap.keyring.seal(KeyPurpose::Webhook, &context, key.as_bytes()).unwrap();
             let mut webhook = Webhook {
                 secret,
-                events: [EventGroup::Everything].into(),
+                events: [siem.events].into(),
+                format: siem.format,
                 ..Webhook::new(id, id.to_string(), url)
             };
             if siem.credential == Some("key") {
@@ -275,13 +155,16 @@ impl World {
             Webhook { credential: siem.credential.map(|clear| seal(clear).unwrap()), ..webhook }
         });
         let general = GeneralSettings { webhooks: webhooks.collect(), ..RealmConfig::empty().general };
+        let keyring = Arc::new(bootstrap.keyring);
+        let history = Arc::new(MemoryHistory::new(Arc::clone(&cluster), Arc::clone(&keyring)));
         let messenger = WebhookSender {
             node: ONE,
             leadership,
             states: seen,
             reads: Arc::clone(&cluster) as _,
             consensus: Arc::clone(&cluster) as _,
-            keyring: Arc::new(bootstrap.keyring),
+            keyring,
+            history: Arc::clone(&history) as _,
             clock: Arc::new(SystemClock),
             entropy,
             names: Arc::new(NoNames),
@@ -296,7 +179,7 @@ impl World {
         };
         let mut duty = JoinSet::new();
         duty.spawn(messenger.run());
-        let world = Self { cluster, leads, _duty: duty };
+        let world = Self { cluster, history, leads, _duty: duty };
         let base = world.cluster.local_state().config().unwrap().revision;
         world.act(Action::change_config(base, ConfigChange::SetGeneral(general))).await;
         world

@@ -29,6 +29,7 @@ fn webhook(number: u128, events: EventGroup) -> Webhook {
         id: WebhookId(Uuid::from_u128(number)),
         name: format!("SIEM {number}"),
         url: "https://siem.corp.example".parse().unwrap(),
+        path: None,
         secret: Sealed(Blob::from([&Sealed::header(1)[..], b"secret"].concat())),
         events: [events].into(),
         authorities: String::new(),
@@ -80,6 +81,10 @@ impl World {
         self.act(Action::MoveWebhook { webhook: webhook.id, from, step })
     }
 
+    fn next_batch(&self, webhook: &Webhook, until: Option<u64>) -> Option<WebhookBatch<'_>> {
+        self.state.batch_after(webhook, self.progress(webhook).position, until)
+    }
+
     fn last(&self) -> u64 {
         self.state.totals().audit_seq
     }
@@ -103,7 +108,7 @@ fn a_new_webhook_begins_with_the_change_that_made_it_and_one_that_is_gone_leaves
     let before = world.last();
     world.configure(vec![one.clone()]);
     assert_eq!(world.progress(&one).position, before);
-    let first = world.state.next_batch(&one, None).unwrap();
+    let first = world.next_batch(&one, None).unwrap();
     assert_matches!(first.records[..], [record] if matches!(record.event, AuditEvent::ConfigChanged(_)));
     world.record(SIGNED_IN, 3);
     // A webhook keeps its identity when its name and address change.
@@ -160,22 +165,22 @@ fn batch_is_filtered_ordered_and_deterministic() {
     world.record(AuditEvent::BackupBegun, 7);
     world.record(SIGNED_IN, 60);
     let all: Vec<u64> = (start + 1..=start + 60).chain(start + 68..=start + 127).collect();
-    let first = world.state.next_batch(&siem, None).unwrap();
+    let first = world.next_batch(&siem, None).unwrap();
     assert_eq!((numbers(&first), first.to), (all[..100].to_vec(), all[99]));
     let to = first.to;
     let cursor = first.after;
-    let short = world.state.next_batch(&siem, Some(start + 10)).map(|batch| numbers(&batch)).unwrap();
+    let short = world.next_batch(&siem, Some(start + 10)).map(|batch| numbers(&batch)).unwrap();
     world.record(SIGNED_IN, 5);
-    let again = world.state.next_batch(&siem, Some(start + 10)).unwrap();
+    let again = world.next_batch(&siem, Some(start + 10)).unwrap();
     assert_eq!((numbers(&again), again.to), (short, start + 10));
     assert_eq!(world.state.webhooks().next().unwrap().waiting, 125);
     world.step(&siem, cursor, WebhookStep::Delivered { to }).unwrap();
-    assert_eq!(world.state.next_batch(&siem, None).unwrap().records.len(), 25);
+    assert_eq!(world.next_batch(&siem, None).unwrap().records.len(), 25);
     let last = world.last();
     world.step(&siem, to, WebhookStep::Delivered { to: last }).unwrap();
-    assert_eq!(world.state.next_batch(&siem, None), None);
+    assert_eq!(world.next_batch(&siem, None), None);
     world.record(AuditEvent::BackupBegun, 1);
-    assert!(world.state.next_batch(&siem, None).unwrap().is_empty(), "nothing that it wants");
+    assert!(world.next_batch(&siem, None).unwrap().records.is_empty(), "nothing that it wants");
 }
 
 #[test]
@@ -186,12 +191,12 @@ fn records_dropped_from_the_window_are_counted() {
     let cursor = world.progress(&siem).position;
     world.record(SIGNED_IN, 3);
     world.record(AuditEvent::BackupBegun, AUDIT_WINDOW);
-    let batch = world.state.next_batch(&siem, None).unwrap();
+    let batch = world.next_batch(&siem, None).unwrap();
     // It missed the change that created it, and the three records after that.
     assert_eq!((batch.missed, batch.records.len(), batch.after), (4, 0, cursor));
-    assert!(!batch.is_empty(), "that something is missing is told though nothing else is");
+    assert_eq!(world.state.webhooks().next().unwrap().waiting, 4);
     let until = cursor + 2;
-    let sent_before = world.state.next_batch(&siem, Some(until)).unwrap();
+    let sent_before = world.next_batch(&siem, Some(until)).unwrap();
     assert_eq!((sent_before.missed, sent_before.to), (2, until));
 }
 

@@ -158,3 +158,18 @@ async fn a_checksum_is_checked_and_not_stored() {
     }
     assert_eq!(api.world.ports().consensus.local_state().backup_status().schedule.unwrap().recipient, stored);
 }
+
+#[tokio::test]
+async fn a_schedule_has_the_history_by_default_and_keeps_a_folder_that_works() {
+    let api = Api::new();
+    let schedule = || api.consensus.state().backup_status().schedule.unwrap();
+    let put = async |query: &str, folder: &str| {
+        let body = json!({ "recipient": format!("pqr1.{}", "E".repeat(43)), "folder": folder, "every": 86_400_000, "keep": 7 });
+        api.call("PUT", &format!("{BACKUPS}/schedule{query}"), &[], body.to_string()).await
+    };
+    assert_eq!(put("", "/backups").await.status, 200);
+    put("", "/read-only").await.problem(400, "PQ-BAD-INPUT");
+    assert_eq!((schedule().folder.as_str(), schedule().history), ("/backups", true));
+    assert_eq!(put("?force=true", "/read-only").await.status, 200);
+    assert_eq!(schedule().folder, "/read-only");
+}

@@ -63,32 +63,58 @@ async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
 }
 
 #[tokio::test]
-async fn the_path_of_an_address_is_for_those_who_may_change_it_and_stays_where_others_bring_it_back() {
+async fn the_path_of_an_address_is_sealed_on_every_way_in_and_stays_with_its_server() {
     let api = Api::new();
     let address = "https://siem.corp.example/T0KEN?key=T0KEN";
+    let opened = || {
+        let state = api.consensus.state();
+        let revisions: Vec<_> = state.revisions().map(|stored| &stored.config).collect();
+        assert!(!json!([state.config(), revisions]).to_string().contains("T0KEN"));
+        let stored = api.webhooks().remove(0);
+        let path = api.world.vault.open(KeyPurpose::Webhook, &stored.path_context(), stored.path.as_ref()?);
+        Some(String::from_utf8(path.unwrap().to_vec()).unwrap())
+    };
     assert_eq!(api.on_top("PUT", &path(1), &body(address, Some(SECRET))).await.status, 200);
+    assert_eq!(opened().unwrap(), "/T0KEN?key=T0KEN");
+    let first = api.webhooks();
     let revision = api.consensus.state().config().unwrap().revision;
     let reader = api.token(2, "reader", &[ApiScope::Read], None);
-    for url in ["/api/v1/config".to_owned(), format!("/api/v1/config/revisions/{revision}")] {
-        let clear = api.call("GET", &url, &[], "").await.json();
-        assert_eq!(clear["general"]["webhooks"][0]["url"], address, "{url}");
-        let request = Request::get(&url).header("authorization", &reader).body(Body::empty()).unwrap();
-        let mut hidden = api.send(request).await.json();
-        assert_eq!(hidden["general"]["webhooks"][0]["url"], "https://siem.corp.example/(kept)", "{url}");
-        assert!(!hidden.to_string().contains("T0KEN"), "{url}");
-
-        hidden["general"]["organisation"] = url.as_str().into();
-        assert_eq!(api.on_top("PUT", "/api/v1/config", &hidden).await.status, 200);
-        assert_eq!(api.webhooks()[0].url.as_str(), address);
-        hidden["general"]["webhooks"][0]["url"] = "https://siem.corp.example:8443/(kept)".into();
-        let refused = api.on_top("PUT", "/api/v1/config", &hidden).await.problem(422, "PQ-INVALID-CONFIG");
+    let request =
+        Request::get("/api/v1/config").header("authorization", &reader).body(Body::empty()).unwrap();
+    for mut config in
+        [api.send(request).await.json(), api.call("GET", "/api/v1/config", &[], "").await.json()]
+    {
+        assert_eq!(config["general"]["webhooks"][0]["url"], "https://siem.corp.example/(kept)");
+        for unchanged in ["https://siem.corp.example/(kept)", address] {
+            config["general"]["webhooks"][0]["url"] = unchanged.into();
+            assert_eq!(api.on_top("PUT", "/api/v1/config", &config).await.status, 200);
+            assert_eq!(api.on_top("PUT", &path(1), &body(unchanged, None)).await.status, 200);
+            assert_eq!(api.webhooks(), first);
+        }
+        config["general"]["webhooks"][0]["url"] = "https://siem.corp.example:8443/(kept)".into();
+        let refused = api.on_top("PUT", "/api/v1/config", &config).await.problem(422, "PQ-INVALID-CONFIG");
         assert_eq!(refused["problems"][0]["field"], "general.webhooks[0].url");
     }
-    let renamed = body("https://siem.corp.example/(kept)", None);
-    assert_eq!(api.on_top("PUT", &path(1), &renamed).await.status, 200);
-    assert_eq!(api.webhooks()[0].url.as_str(), address);
-    let history = api.call("GET", "/api/v1/config/revisions", &[], "").await.json();
-    assert!(!history.to_string().contains("T0KEN"), "{history}");
+
+    for (url, expected) in
+        [("https://siem.corp.example/T0KEN2", Some("/T0KEN2")), ("https://siem.corp.example", None)]
+    {
+        let patch = json!({ "general": { "webhooks": { first[0].id.to_string(): { "url": url } } } });
+        let answer = api.on_top("PATCH", "/api/v1/config", &patch).await.json();
+        assert!(answer["warnings"].to_string().contains("another receiver"), "{answer}");
+        assert!(!answer.to_string().contains("T0KEN"), "{answer}");
+        assert_eq!(opened().as_deref(), expected);
+    }
+    let base = api.consensus.state().config().unwrap().revision;
+    let rollback = api
+        .call(
+            "POST",
+            "/api/v1/config/rollback",
+            &[],
+            json!({ "base": base, "revision": revision }).to_string(),
+        )
+        .await;
+    assert_eq!(api.webhooks(), first, "{}", rollback.json());
 }
 
 #[tokio::test]

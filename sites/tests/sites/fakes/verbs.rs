@@ -147,6 +147,18 @@ impl BackupService for Verbs {
         false
     }
 
+    fn resolve_folder(&self, folder: &str) -> String {
+        folder.to_owned()
+    }
+
+    async fn test_folder(&self, folder: &str) -> Result<(), String> {
+        if folder == "/read-only" { Err("it is read-only".to_owned()) } else { Ok(()) }
+    }
+
+    async fn create_key(&self) -> Result<String, BackupError> {
+        Ok(format!("pqr1.{}", "A".repeat(43)))
+    }
+
     async fn start_backup(
         &self,
         _: Actor,

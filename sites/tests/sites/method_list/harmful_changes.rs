@@ -100,7 +100,10 @@ fn full_realm() -> (World, RealmConfig) {
         .replace("\"timeout\": 120000", "\"timeout\": 10000")
         .replace("CN=SSPR-Admins,OU=Groups", "CN=PQ Admins")
         .replace("DC=demo,DC=example", "DC=example,DC=com");
-    let config: RealmConfig = serde_json::from_str(&json).unwrap();
+    // A finalised realm has no webhook with a path in clear.
+    let json = json.replace("https://siem.corp.example/", "https://siem.corp.example.");
+    let config: RealmConfig =
+        serde_json::from_str(&json.replace("example.ocsf-1.8", "example.ocsf")).unwrap();
     let world = World::new();
     for object in config.named_objects().into_iter().filter(|object| object.connection == CONNECTION) {
         if object.name.as_str().starts_with("OU=") {

@@ -14,7 +14,7 @@ fn reset() -> SiemRecord {
     SiemRecord {
         seq: 7,
         time: Timestamp(1_798_064_498_020),
-        event: "password.reset",
+        event: "password.reset".to_owned(),
         outcome: EventOutcome::Success,
         text: "Password reset: Done".to_owned(),
         node: Some(NodeId(2)),
@@ -114,8 +114,10 @@ fn the_manual_lists_every_event_and_no_other() {
 #[test]
 fn every_event_has_what_its_class_requires_and_fits_a_syslog_id() {
     for name in events() {
-        let event =
-            parsed(&ocsf::format_line(&SiemRecord { event: name, ..SiemRecord::gap(1, 1, Timestamp(0)) }));
+        let event = parsed(&ocsf::format_line(&SiemRecord {
+            event: name.to_owned(),
+            ..SiemRecord::gap(1, 1, Timestamp(0))
+        }));
         let required = match event["class_uid"].as_u64().unwrap() {
             3001 => vec!["/user/uid"],
             3002 => vec!["/user/uid", "/service/name"],

@@ -31,7 +31,7 @@ use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::state::placement::PlacementChange;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiToken, JoinToken};
-use passquorum_domain::state::webhook::{WebhookError, WebhookStep};
+use passquorum_domain::state::webhook::{SealedWebhookPath, WebhookError, WebhookStep};
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{
@@ -134,6 +134,11 @@ impl Draw<'_> {
                     Failed(self.pick(&[WebhookError::Timeout, WebhookError::Suspended])),
                 ),
             },
+            SealWebhookPath(SealedWebhookPath {
+                webhook,
+                revisions: vec![revision],
+                path: self.pick(&[self.sealed(), self.sealed_under_current_key()]),
+            }),
             NoteRadiusServer { address: RADIUS_SERVER.parse().unwrap(), fails_open: self.flag() },
             RecordControllers {
                 connection: self.connection(),

@@ -11,7 +11,7 @@ use passquorum_domain::directory::{DirectoryId, ObjectGuid};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::absence::{Absence, AbsenceChange, AbsenceKind};
 use passquorum_domain::state::approval::{ApprovalChange, ApprovalRequest};
-use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupSummary};
+use passquorum_domain::state::backups::{BackupChange, BackupKeyStep, BackupSchedule, BackupSummary};
 use passquorum_domain::state::bulk_task::{
     BulkMeasures, BulkPlan, BulkStep, LockChange, RemovalNotice, UserResult,
 };
@@ -38,11 +38,11 @@ impl Draw<'_> {
         let file =
             || BackupSummary { path: "/b/1".into(), bytes: 1, history: false, keys: status.keys.clone() };
         let (recipient, folder) = ("key".into(), "/b".into());
-        let schedule =
-            BackupSchedule { recipient, folder, every: self.span(), keep: 1, history: false, command: None };
+        let schedule = BackupSchedule { folder, every: self.span(), ..BackupSchedule::new(recipient) };
         one_of!(self, BackupChange:
             2 * SetSchedule(self.maybe(JsonDocument(schedule.clone()))),
             RunNow,
+            3 * Key { node: self.node(), recipient: "key".into(), step: one_of!(self, BackupKeyStep: 2 * Created, Exported, Confirmed) },
             Manual { node: self.node(), file: file() },
             Scheduled {
                 node: self.node(),

@@ -133,14 +133,7 @@ fn keys_of_next_and_former_cas_are_resealed() {
 #[test]
 fn a_theft_turns_scheduled_backups_off() {
     let mut world = World::new();
-    let schedule = BackupSchedule {
-        recipient: "the thief's".to_owned(),
-        folder: "/backups".to_owned(),
-        every: Span::days(1),
-        keep: 1,
-        history: false,
-        command: None,
-    };
+    let schedule = BackupSchedule::new("the thief's".to_owned());
     world.act(Action::Backup(BackupChange::SetSchedule(Some(JsonDocument(schedule))))).unwrap();
     for is_stolen in [false, true] {
         let mut restored = world.state.clone();

@@ -14,18 +14,23 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::{MembershipError, UpgradeAdmin, UpgradeStatus};
+use passquorum_domain::ports::{MembershipError, UpgradeAdmin, UpgradeStatus, Vault as _};
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::backups::{BackupChange, BackupSchedule};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::ApiScope;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::ids::{NodeId, WebhookId};
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
+use passquorum_domain::webhook::{EventGroup, Webhook};
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites::Sites;
 use passquorum_sites_engine::ports::{Ports, SiteSettings};
 use serde_json::{Value, json};
 use std::sync::Arc;
+use uuid::Uuid;
 
 const PASSCODE_PAGE: &str = "Enter your temporary access code";
 const NEW_PASSWORD_PAGE: &str = "Choose a new password";
@@ -207,4 +212,73 @@ async fn it_refuses_while_recent_users_would_become_outside() {
         json_of(&finalise(&world, json!({ "accept_outside": true })).await)["level"],
         json!(FeatureLevel::CURRENT)
     );
+}
+
+#[tokio::test]
+async fn it_gives_backups_with_the_history_and_leaves_off_what_is_turned_off_later() {
+    let own =
+        BackupSchedule { folder: "/b".to_owned(), history: false, ..BackupSchedule::new("own".to_owned()) };
+    for before in [None, Some(own)] {
+        let world = old_realm();
+        let set = |schedule: Option<_>| {
+            world
+                .consensus
+                .apply(Action::Backup(BackupChange::SetSchedule(schedule.map(JsonDocument))))
+                .unwrap()
+        };
+        let status = || world.consensus.state().backup_status();
+        set(before.clone());
+        let review = json_of(&finalise(&world, json!({ "dry_run": true })).await);
+        let note = if before.is_some() { "--no-history" } else { "backup key export" };
+        assert!(review["notes"].to_string().contains(note), "{review}");
+        assert_eq!(status().schedule, before);
+        json_of(&finalise(&world, json!({})).await);
+        let after = status().schedule.unwrap();
+        assert_eq!((after.history, after.recipient == "own"), (true, before.is_some()));
+        assert_eq!(status().key_holder.is_some(), before.is_none());
+        set(None);
+        json_of(&finalise(&world, json!({})).await);
+        assert_eq!(status().schedule, None);
+    }
+}
+
+#[tokio::test]
+async fn it_writes_nothing_new_before_the_raise_and_then_seals_the_paths_of_all_revisions() {
+    let world = old_realm();
+    let put = async |path: &str, body: Value| {
+        let api = Sites::new(world.ports(), SiteSettings::new("n1")).api_router();
+        json_of(&call_at(api, &world, if path == "config" { "PATCH" } else { "PUT" }, path, body).await)
+    };
+    let id = WebhookId(Uuid::nil());
+    for token in ["T0KEN1", "T0KEN2"] {
+        let url = format!("https://siem.example/{token}").parse().unwrap();
+        let secret = world.vault.seal(KeyPurpose::Webhook, &Webhook::context(id, &url), b"key").unwrap();
+        let path = Some(secret.clone());
+        let webhook = Webhook {
+            secret,
+            path,
+            events: [EventGroup::Nodes].into(),
+            ..Webhook::new(id, "SIEM".to_owned(), url)
+        };
+        put("config", json!({ "general": { "webhooks": [webhook] } })).await;
+        assert_eq!(config(&world).general.webhooks, [Webhook { path: None, ..webhook }]);
+    }
+    let schedule =
+        put("backups/schedule", json!(BackupSchedule::new(format!("pqr1.{}", "E".repeat(43))))).await;
+    assert_eq!(
+        world.consensus.state().backup_status().schedule.unwrap().folder,
+        BackupSchedule::PACKAGE_FOLDER,
+        "{schedule}"
+    );
+
+    let review = json_of(&finalise(&world, json!({ "dry_run": true })).await);
+    assert!(review["notes"].to_string().contains("webhooks"), "{review}");
+    json_of(&finalise(&world, json!({})).await);
+    let state = world.consensus.state();
+    let configs: Vec<_> = state.revisions().map(|stored| &stored.config).chain(state.config()).collect();
+    assert!(!json!(configs).to_string().contains("T0KEN"));
+    let paths = state.sealed_values().filter(|value| value.context.starts_with(b"path"));
+    let paths =
+        paths.map(|value| world.vault.open(value.purpose, &value.context, value.sealed).unwrap().to_vec());
+    assert_eq!(paths.collect::<Vec<_>>(), [b"/T0KEN2", b"/T0KEN1", b"/T0KEN2", b"/T0KEN2"]);
 }
