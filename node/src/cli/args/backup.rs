@@ -1,7 +1,6 @@
 //! The grammar of sealed files: taking and checking backups, and portable configurations.
 
-use super::{DataDirArgs, OutputArgs, RestoreArgs};
-use crate::keys::sealed_file::Recipient;
+use super::{OpenArgs, OutputArgs, RestoreArgs, SealArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
@@ -73,14 +72,14 @@ pub enum BackupKeyCommand {
     /// Write the private key that `init` or `upgrade finalise` created. A restore needs it.
     Export {
         #[command(flatten)]
-        local: DataDirArgs,
+        output: OutputArgs,
         /// The file to write; `-` prints the key. An existing file is not overwritten.
         file: PathBuf,
     },
     /// Check your copy of the private key, and delete the node's.
     Confirm {
         #[command(flatten)]
-        local: DataDirArgs,
+        output: OutputArgs,
         /// Your copy; `-` reads it from standard input or asks for it.
         file: PathBuf,
     },
@@ -139,45 +138,6 @@ pub struct SetScheduleArgs {
     /// Save although this node cannot write to the folder, or does not have the command.
     #[arg(long)]
     pub force: bool,
-}
-
-/// The recipient of a file. Without an option it is a new passphrase, which is printed once.
-#[derive(Debug, Clone, Args)]
-pub struct SealArgs {
-    /// Encrypt the file with the public key that `backup keygen` printed: pqr1.…
-    #[arg(long, conflicts_with = "passphrase_file")]
-    pub recipient: Option<Recipient>,
-    /// Encrypt it with your own passphrase: the first line of this file; `-` reads it from standard input or asks for it
-    /// [default: a new passphrase, which is printed once]
-    #[arg(long, value_name = "FILE")]
-    pub passphrase_file: Option<PathBuf>,
-}
-
-impl SealArgs {
-    /// Whether anything was chosen.
-    #[must_use]
-    pub fn is_set(&self) -> bool {
-        self.recipient.is_some() || self.passphrase_file.is_some()
-    }
-}
-
-/// What opens a file: without an option, a passphrase from standard input, which a terminal asks for.
-#[derive(Debug, Clone, Args)]
-pub struct OpenArgs {
-    /// The key file that `backup key export` or `backup keygen` wrote.
-    #[arg(long, value_name = "FILE", conflicts_with = "passphrase_file")]
-    pub key: Option<PathBuf>,
-    /// The passphrase: the first line of this file; `-` reads it from standard input or asks for it.
-    #[arg(long, value_name = "FILE")]
-    pub passphrase_file: Option<PathBuf>,
-}
-
-impl OpenArgs {
-    /// Whether anything was chosen.
-    #[must_use]
-    pub fn is_set(&self) -> bool {
-        self.key.is_some() || self.passphrase_file.is_some()
-    }
 }
 
 /// `backup verify`.

@@ -5,7 +5,7 @@ use crate::background::backup::{is_inside, resolve_folder};
 use crate::cli::args::BackupKeyCommand;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::backup_warning::LOCAL_STATUS_PATH;
-use crate::cli::commands::{CliError, data_dir, eprint_line, print_line, secret_input};
+use crate::cli::commands::{CliError, data_dir, eprint_line, print_note, print_result, secret_input};
 use crate::host::data_dir::DataDir;
 use crate::host::secret_file;
 use crate::keys::sealed_file::{Recipient, RecipientSecret};
@@ -18,15 +18,15 @@ use zeroize::Zeroizing;
 const NEXT_STEP: &str = "keep the key off this host and apart from the backups, for example in a password manager. Then delete the node's copy with: passquorum backup key confirm";
 
 pub(super) async fn run(command: BackupKeyCommand) -> Result<(), CliError> {
-    let (BackupKeyCommand::Export { local, file } | BackupKeyCommand::Confirm { local, file }) = &command;
-    let data = data_dir(&local.dir)?;
+    let (BackupKeyCommand::Export { output, file } | BackupKeyCommand::Confirm { output, file }) = &command;
+    let data = data_dir(&output.local.dir)?;
     let client = LocalClient::new(data.clone());
     if file != Path::new("-") {
         check_place(&client, &data, file).await?;
     }
     match command {
-        BackupKeyCommand::Export { .. } => export(&client, file).await,
-        BackupKeyCommand::Confirm { .. } => confirm(&client, file).await,
+        BackupKeyCommand::Export { .. } => export(&client, file, output.json).await,
+        BackupKeyCommand::Confirm { .. } => confirm(&client, file, output.json).await,
     }
 }
 
@@ -47,23 +47,27 @@ async fn check_place(client: &LocalClient, data: &DataDir, file: &Path) -> Resul
     }
 }
 
-async fn export(client: &LocalClient, file: &Path) -> Result<(), CliError> {
+async fn export(client: &LocalClient, file: &Path, as_json: bool) -> Result<(), CliError> {
     if file != Path::new("-") && file.exists() {
         return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
     let answer: Result<String, String> = client.post(EXPORT_PATH, &json!({})).await?;
     let key = Zeroizing::new(answer.map_err(CliError::failed)?);
     if file == Path::new("-") {
-        print_line(key.trim_end())?;
+        print_result(as_json, &json!({ "key": key.trim_end() }), key.trim_end())?;
     } else {
         secret_file::write(file, key.as_bytes())?;
-        print_line(&format!("written to {}", file.display()))?;
+        print_result(
+            as_json,
+            &json!({ "path": file.to_string_lossy() }),
+            &format!("written to {}", file.display()),
+        )?;
     }
     eprint_line(&format!("{NEXT_STEP} {}", file.display()));
     Ok(())
 }
 
-async fn confirm(client: &LocalClient, file: &Path) -> Result<(), CliError> {
+async fn confirm(client: &LocalClient, file: &Path, as_json: bool) -> Result<(), CliError> {
     let text = secret_input::read_from(file, "Your copy of the key, then Enter (it is not shown):")?;
     let Some(RecipientSecret::Key(key)) = RecipientSecret::from_key_text(text.expose_secret()) else {
         return Err(CliError::usage(
@@ -72,11 +76,13 @@ async fn confirm(client: &LocalClient, file: &Path) -> Result<(), CliError> {
     };
     let answer: Result<(), String> = client.post(CONFIRM_PATH, &json!(Recipient::from_key(&key))).await?;
     answer.map_err(CliError::failed)?;
-    print_line(
+    print_result(
+        as_json,
+        &json!({ "confirmed": true }),
         "your copy is the right key, and the node no longer has it; without your copy, its backups cannot be restored",
     )?;
     if file != Path::new("-") {
-        print_line(&format!("move {} off this host, if it is still here", file.display()))?;
+        print_note(as_json, &format!("move {} off this host, if it is still here", file.display()))?;
     }
     Ok(())
 }
