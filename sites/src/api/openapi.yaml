@@ -4169,7 +4169,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, maxLength: 100, title: 'Name'}
-        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Leave that in place to keep them.'}
+        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Saving that leaves them unchanged.'}
         path: {$ref: '#/components/schemas/Sealed', description: 'Path and query of the address. You can leave it out.'}
         secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}

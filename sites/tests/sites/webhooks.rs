@@ -97,10 +97,7 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
     let [siem] = webhooks(&world).try_into().unwrap();
     set(&mut fields, &input(&siem, "url"), "https://siem.corp.example/T0KEN");
     assert_eq!(send(&mut root, PATH, &fields).await.status, StatusCode::SEE_OTHER);
-    assert!(
-        root.get(PATH).await.html.contains("https://siem.corp.example/T0KEN"),
-        "whoever edits it sees it"
-    );
+    assert!(root.get(PATH).await.html.contains("https://siem.corp.example/(kept)"));
     let mut auditor = signed_in(&world, "bob").await;
     let revision = world.consensus.state().config().unwrap().revision;
     for path in
@@ -108,7 +105,7 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
     {
         let page = auditor.get(&path).await;
         let setting =
-            if path == "/admin/audit" { "webhooks[SIEM].url" } else { "Webhook “SIEM” › Address" };
+            if path == "/admin/audit" { "webhooks[SIEM].path" } else { "Webhook “SIEM” › Path" };
         assert!(page.html.contains(setting), "{path}: {}", page.html);
         assert!(!page.html.contains("T0KEN"), "{path}: {}", page.html);
     }

@@ -228,6 +228,8 @@ fn each_command_with_json_is_covered() {
         "join",
         "backup restore",
         "backup keygen",
+        "backup key export",
+        "backup key confirm",
     ];
     let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
     let mut names = find_json_commands(&Cli::command());

@@ -151,7 +151,7 @@ async fn only_the_right_copy_in_a_safe_place_deletes_the_key() {
     for wrong in ["other", "n1/keys/backup.key", "n1/keys/wrap.key", "missing"] {
         assert_ne!(host.run(&format!("backup key confirm {root}/{wrong}")).code, 0);
     }
-    host.must(&format!("backup key export {root}/key"));
+    assert_eq!(host.json(&format!("backup key export {root}/key"))["path"], format!("{root}/key"));
     assert!(opens(last_file(&status.nodes[0]), &format!("{root}/key")));
     assert_eq!(host.backups().key_holder, Some(status.nodes[0].node));
 

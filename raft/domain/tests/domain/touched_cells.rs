@@ -23,16 +23,16 @@ macro_rules! cell_kinds {
     };
 }
 
-// No sequence is long enough to push an audit record or a revision out, or to remove a user who has an allowance.
+// No sequence is long enough to push an audit record or a revision out.
 cell_kinds! {
     stay: Realm Config Totals Instance Keys Level Statistics OfflineKeys DefaultOwner NamingRoots IdOwner
-        SharedId Placement Backups Cas PasskeyDomains RollbackAcceptedAt Allowance DomainHistorySince Audit Revision
-        UserAllowance;
+        SharedId Placement Backups Cas PasskeyDomains RollbackAcceptedAt Allowance DomainHistorySince Audit Revision;
     are_removed: Wrap JoinToken ApiToken Counter Ticket Label Request Replacement Certificate Passcode Mail
         MailCode TurnedOff Task Webhook EndedSession JoinTokenRecord ApiTokenRecord Credential Exchange
         PasswordRecord Controllers RevokedComputer AnsweredChallenge OfflineResponse BulkTask BulkUsers
         Revocation Cookie FailingOpen Streak KnownBrowsers RightAttempts ClaimedStaff HadFactor Objection
-        Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames;
+        Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames
+        UserAllowance;
 }
 
 proptest! {

@@ -5,7 +5,6 @@ use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::backups::{BackupChange, BackupSchedule};
 use passquorum_domain::state::ca_rotation::{CaChange, CaProgress, FormerCa, SealedCa};
 use passquorum_domain::types::document::JsonDocument;
-use passquorum_domain::types::time::Span;
 
 const REFUSED: CommandOutcome = Err(Rejection::KeysChanged);
 

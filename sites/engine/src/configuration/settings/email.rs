@@ -140,7 +140,7 @@ pub const WEBHOOK_CREDENTIAL: Setting = setting(
 pub const WEBHOOK_URL: Setting = setting(
     "url",
     "Address",
-    "It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Leave that in place to keep them.",
+    "It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Saving that leaves them unchanged.",
     SettingInput::Custom,
 );
 

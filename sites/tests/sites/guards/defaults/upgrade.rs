@@ -260,7 +260,8 @@ async fn it_writes_nothing_new_before_the_raise_and_then_seals_the_paths_of_all_
             events: [EventGroup::Nodes].into(),
             ..Webhook::new(id, "SIEM".to_owned(), url)
         };
-        put("config", json!({ "general": { "webhooks": [webhook] } })).await;
+        let name = if token == "T0KEN1" { "-" } else { "SIEM" };
+        put("config", json!({ "general": { "webhooks": { name: webhook } } })).await;
         assert_eq!(config(&world).general.webhooks, [Webhook { path: None, ..webhook }]);
     }
     let schedule =
