@@ -3,6 +3,7 @@
 mod access;
 mod backup;
 mod breaches;
+mod change;
 mod checks;
 mod config;
 mod connected_systems;
@@ -31,6 +32,7 @@ mod reports;
 mod restore;
 mod restore_ca;
 mod safeguards;
+mod sealed_file;
 mod spe;
 mod spelling;
 mod tasks;
@@ -41,9 +43,11 @@ mod workflows;
 
 pub use access::{AccessArgs, AccessCommand, AdminRoleName, SiteRole};
 pub use backup::{
-    BackupArgs, BackupCommand, BackupScheduleCommand, ImportArgs, KeygenArgs, OpenArgs, SealArgs, VerifyArgs,
+    BackupArgs, BackupCommand, BackupKeyCommand, BackupScheduleCommand, ImportArgs, KeygenArgs,
+    SetScheduleArgs, VerifyArgs,
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
+pub use change::{Clearable, ForceArgs};
 pub use checks::{DoctorArgs, StatusArgs};
 pub use config::{ApplyArgs, PlanArgs, PlanTreeArgs, RollbackArgs, SetConfigArgs, TreeArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
@@ -74,9 +78,10 @@ pub use realm::{AcceptRollbackArgs, RealmCommand};
 pub use rejoin::RejoinArgs;
 pub use remote::RemoteArgs;
 pub use reports::{ReportArgs, ReportsCommand};
-pub use restore::{RecoverArgs, RestoreArgs};
+pub use restore::{RecoverArgs, RecoveryCodeArgs, RestoreArgs};
 pub use restore_ca::RestoreCaArgs;
 pub use safeguards::SafeguardsArgs;
+pub use sealed_file::{OpenArgs, SealArgs};
 pub use spe::DiagnoseArgs;
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::{FinaliseArgs, UpgradeCommand};
@@ -286,7 +291,8 @@ pub struct JoinArgs {
     /// The node.
     #[command(flatten)]
     pub node: NewNodeArgs,
-    /// The token from `passquorum token create`; `-` reads it from standard input. It is required.
+    /// Use `-`, which reads the token of `passquorum token create` from standard input: other users can see a command line.
+    /// It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
     pub token: Option<SecretString>,
     /// The site URL of a voter of the realm; can be repeated, and the next one is tried when one does not answer. Its

@@ -269,6 +269,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/Abandon'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RealmConfig'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -296,6 +297,7 @@ paths:
         - {name: dry_run, in: query, description: Only returns the plan., schema: {type: boolean}}
         - {name: comment, in: query, description: The reason for the history., schema: {type: string, maxLength: 500}}
         - {$ref: '#/components/parameters/Abandon'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -319,6 +321,7 @@ paths:
       x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/Abandon'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ChangeRequest'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -396,6 +399,7 @@ paths:
       x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PortableConfig'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -811,6 +815,7 @@ paths:
       x-body-limit: 65536
       parameters:
         - {$ref: '#/components/parameters/Abandon'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -837,6 +842,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/Abandon'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewConnection'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -863,6 +869,7 @@ paths:
       x-body-limit: 65536
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewAccount'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -1347,12 +1354,12 @@ paths:
       operationId: makeBackup
       tags: [nodes]
       summary: A backup of the whole realm, sealed to a recipient.
-      description: A backup that breaks off ends the connection before the end of the body.
+      description: A backup that breaks off ends the connection before the end of the body. If the history is unreadable, the file lacks it, and a header warns.
       security: [{token: [backup]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRequest'}}}}
       responses:
-        '200': {description: The sealed file., content: {application/octet-stream: {}}}
+        '200': {description: The sealed file., content: {application/octet-stream: {}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1386,6 +1393,8 @@ paths:
       summary: Sets the schedule. After a change every node takes a backup.
       security: [{token: [backup]}]
       x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Save although this node cannot write to the new folder., schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSchedule'}}}}
       responses:
         '200': {description: Set., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
@@ -1561,7 +1570,7 @@ paths:
     post:
       operationId: finaliseUpgrade
       tags: [nodes]
-      summary: Raises the feature level of the realm, and turns safeguards on.
+      summary: Raises the feature level of the realm, and turns safeguards and backups on.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/FinaliseRequest'}}}}
@@ -1666,6 +1675,7 @@ paths:
       x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewMail'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -1763,6 +1773,7 @@ paths:
       x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Factors'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -1847,6 +1858,7 @@ paths:
       x-body-limit: 1048576
       parameters:
         - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Force'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewConnectedSystem'}}}}
       responses:
         '200': {$ref: '#/components/responses/ConfigChanged'}
@@ -2671,6 +2683,7 @@ components:
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same method and label, is carried out once and answered alike.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
     Prefer: {name: Prefer, in: header, description: '`single-object` gives one JSON object at the end instead of lines, with the lists of all lines joined. Any failure is then a problem, whose `result` says what was done. After 50 seconds the task stops with 504.', schema: {type: string}}
     TaskOnce: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same operator, person and task, is carried out once within a day. What is done already, or may be, is refused with 409, but for unlock-profile, which lifts the lock that there is.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
+    Force: {name: force, in: query, description: 'Save without a test. Otherwise a change is refused with 422 if it replaces a server, account or group that works by one that fails.', schema: {type: boolean, default: false}}
     Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {type: string, enum: ['yes']}}
 
   responses:
@@ -2912,10 +2925,11 @@ components:
       required: [recipient, folder, every, keep]
       properties:
         recipient: {type: string, description: The public key that `backup keygen` prints.}
-        folder: {type: string, description: An absolute path on each node.}
+        folder: {type: string, description: 'An absolute path on each node. If it is empty, each node uses the folder beside its data directory.'}
         every: {$ref: '#/components/schemas/Span'}
         keep: {type: integer, minimum: 1, maximum: 1000}
-        history: {type: boolean}
+        history: {type: boolean, description: It is on if you leave it out.}
+        off_host: {type: boolean, description: 'The files leave the hosts without `command`, so the dashboard does not ask for a copy.'}
         command: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Identifier'}]}
     BackupScheduleChange:
       type: object
@@ -2982,6 +2996,7 @@ components:
         round: {$ref: '#/components/schemas/Count'}
         keys: {$ref: '#/components/schemas/BackupKeys'}
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeBackupStatus'}}
+        key_holder: {$ref: '#/components/schemas/NodeId', description: 'The node that has the private key, until an operator confirms a copy on its host.'}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -3003,7 +3018,7 @@ components:
         warnings: {type: array, minItems: 1, items: {type: string}, description: 'What may not be meant, such as a group that the directory does not have.'}
         differences: {type: array, items: {$ref: '#/components/schemas/ObjectDifference'}}
         notes: {type: array, minItems: 1, items: {type: string}, description: How values were understood.}
-        failed_tests: {type: array, minItems: 1, items: {type: string}, description: New or changed servers that do not work. Only a dry run tests them.}
+        failed_tests: {type: array, minItems: 1, items: {type: string}, description: New or changed servers that do not work.}
     Comment: {type: [string, 'null'], maxLength: 500, description: 'Why, in one line, for the history and the audit.'}
     SafeguardsRequest:
       type: object
@@ -4165,7 +4180,8 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, maxLength: 100, title: 'Name'}
-        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
+        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so they are stored encrypted and shown as /(kept). Saving that leaves them unchanged.'}
+        path: {$ref: '#/components/schemas/Sealed', description: 'Path and query of the address. You can leave it out.'}
         secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
         format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'The native format cannot be sent to a syslog server, and cannot include names or notes.'}
@@ -4301,7 +4317,7 @@ components:
         passcode_needs_password: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
         first_factor_needs_passcode: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
-    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. A caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. You read `/(kept)` instead of path and query, which may contain a token and are sealed. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
     EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {type: string, x-extensible-enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
@@ -4611,7 +4627,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         certificate: {type: string}
         authority: {type: string}
-    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history.}}}
+    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history. It is on if you leave it out.}}}
     Recipient: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}}}
     Keys:
       type: object

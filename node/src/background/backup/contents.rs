@@ -123,6 +123,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::FailingOpen(_) => "RADIUS servers that fail open",
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",
         CellKey::Credential(..) => "credentials",
+        CellKey::RecoveredCodes(_) => "recovery codes after a recovery",
         CellKey::Call(_) => "calls to the helpdesk",
         CellKey::Approval(_) | CellKey::ApproverCooldown(_) => "approvals",
         CellKey::Exchange(..) => "exchanges with services",

@@ -7,10 +7,11 @@ use clap::{ArgMatches, Args};
 use std::path::PathBuf;
 
 /// Each reason with its commands.
-const HOST_ONLY: [(&str, &[&str]); 6] = [
+const HOST_ONLY: [(&str, &[&str]); 7] = [
     ("it starts or creates a node there", &["backup restore", "demo", "init", "join", "realm drill", "run"]),
     ("it changes a stopped node's files", &["node rejoin", "node resume", "node set-peers", "realm recover"]),
     ("it changes that host's certificate files", &["key rotate-ca", "node renew"]),
+    ("only that host has the private key", &["backup key confirm", "backup key export"]),
     ("it checks that host's files and network", &["doctor"]),
     ("it tries the directory servers from there", &["connection set"]),
     ("a rollback makes revoked API tokens valid again", &["realm accept-rollback"]),

@@ -108,6 +108,7 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
         &client,
         &config,
         default_policy::change_to_save(&config, policy, factors, false),
+        "",
         output.json,
     )
     .await
@@ -146,7 +147,11 @@ pub(super) fn direct_link_advice(node: &NodeConfig, link: &str) -> Option<String
 }
 
 async fn set_access(args: AccessArgs) -> Result<(), CliError> {
-    let AccessArgs { output, site, alias, groups, role, policies } = args;
+    let AccessArgs { output, site, alias, mut groups, role, policies, force } = args;
+    groups.retain(|group| !group.is_empty());
+    if groups.is_empty() && site == SiteRole::Admin && role == AdminRoleName::Full && !force.force {
+        return Err(CliError::usage("this would leave no full administrator; name a group, or add --force"));
+    }
     if site == SiteRole::Helpdesk && role != AdminRoleName::Full {
         return Err(CliError::usage("--role applies to the Admin site only"));
     }
@@ -168,7 +173,7 @@ async fn set_access(args: AccessArgs) -> Result<(), CliError> {
         }
         SiteRole::Helpdesk => ConfigChange::SetHelpdesk(scopes.collect()),
     };
-    submit_change(&client, &config, config_change, output.json).await?;
+    submit_change(&client, &config, config_change, force.query(), output.json).await?;
     if config.general.factors.staff.second_factor_roles.contains(&staff_role) {
         eprint_line(FIRST_SIGN_IN_ADVICE);
     }
@@ -199,10 +204,11 @@ async fn submit_change(
     client: &LocalClient,
     config: &RealmConfig,
     change: ConfigChange,
+    query: &str,
     as_json: bool,
 ) -> Result<(), CliError> {
     let body = json!({ "base": config.revision, "change": write_change(&change) });
-    let response: Value = client.post("/api/v1/config/changes", &body).await?;
+    let response: Value = client.post(&format!("/api/v1/config/changes{query}"), &body).await?;
     super::print_warnings(&response);
     let revision = response.get("revision").unwrap_or(&Value::Null);
     print_result(as_json, &response, &format!("the configuration is at revision {revision} now"))?;

@@ -1,7 +1,7 @@
 //! Builds the routes and the leader's duties of a node from its parts, by its role.
 
 use super::leader_tasks::LeaderTasks;
-use crate::background::backup::{BackupScheduler, RealmBackups};
+use crate::background::backup::{BackupScheduler, RealmBackups, key_routes};
 use crate::background::controllers::{ControllerMonitor, SharedBreachList};
 use crate::background::directory_probe::DirectoryProber;
 use crate::background::email::{EmailSender, ServicesWithMail, SmtpTransport};
@@ -9,6 +9,7 @@ use crate::background::epoch_watch::EpochWatcher;
 use crate::background::extensions::{NoExtensions, NodeExtensions};
 use crate::background::history::NodeHistory;
 use crate::background::mirror_monitor::MonitoredMirror;
+use crate::background::position_keeper::DirectoryPlaces;
 use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::{WebhookSender, WebhookTiming};
 use crate::breaches::BreachFile;
@@ -18,6 +19,7 @@ use crate::http::services::NetworkServices;
 use crate::keys::certifier::RealmCertifier;
 use crate::keys::key_admin::NodeKeyAdmin;
 use crate::keys::keyring::Keyring;
+use crate::keys::node_keys::KeyFolder;
 use crate::keys::renewal::CertificateRenewer;
 use crate::keys::rotation::KeyRotation;
 use crate::realm::admission::RealmAdmission;
@@ -196,11 +198,18 @@ impl NodeComponents<'_> {
             directories: Arc::clone(&directories),
             own_mark: EpochMark::load(&self.config.data.store_dir()),
         };
+        let position_places = DirectoryPlaces {
+            consensus: Arc::clone(cluster) as _,
+            directories: Arc::clone(&directories),
+            certifier: Arc::clone(self.certifier),
+        };
         let controllers = self.controller_monitor(Arc::clone(&directories));
         let vault = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
         let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
-        let backups = Arc::new(self.backups().with_history(Arc::clone(&history)));
+        let keys = KeyFolder { path: self.config.data.keys_dir(), protection: self.env.protection.clone() };
+        let backups =
+            Arc::new(self.backups().with_history(Arc::clone(&history)).with_key_folder(keys.clone()));
         let extensions = Arc::clone(self.extensions);
         let ports = self.ports(directories, extensions, Arc::clone(&history), Arc::clone(&backups));
         let backup_scheduler = BackupScheduler {
@@ -210,8 +219,9 @@ impl NodeComponents<'_> {
             data_dir: self.config.data.path().to_owned(),
         };
         let local = local.merge(crate::realm::rollback::router(ports.clone()));
-        let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone(), &self.config.data);
-        let webhook_sender = self.webhook_sender(&ports);
+        let local = local.merge(key_routes::router(ports.clone(), keys));
+        let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone());
+        let webhook_sender = self.webhook_sender(&ports, Arc::clone(&history));
         let service_probe = ServiceProbe {
             ports: ports.clone(),
             leadership: cluster.leadership(),
@@ -242,6 +252,7 @@ impl NodeComponents<'_> {
         };
         let leader_tasks = LeaderTasks {
             epoch_watcher,
+            position_places,
             mirror,
             daily,
             prober,
@@ -336,7 +347,7 @@ impl NodeComponents<'_> {
         }
     }
 
-    fn webhook_sender(&self, ports: &Ports) -> WebhookSender {
+    fn webhook_sender(&self, ports: &Ports, history: Arc<NodeHistory>) -> WebhookSender {
         let cluster = self.cluster;
         let env = self.env;
         WebhookSender {
@@ -349,6 +360,7 @@ impl NodeComponents<'_> {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
             names: Arc::new(CensusNames::new(ports.clone())),
+            history,
             services: self.services(),
             timing: WebhookTiming::default(),
         }

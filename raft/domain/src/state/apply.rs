@@ -39,6 +39,7 @@ mod placement;
 mod promised_emails;
 mod radius;
 mod recent_events;
+mod recovered_codes;
 mod removal;
 mod retention;
 mod revocation;
@@ -49,7 +50,8 @@ mod ticket;
 mod user_marks;
 mod webhook;
 
-pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
+pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, UserLosses};
+pub use recovered_codes::RecoveryCodeHandling;
 
 use crate::authentication::email_code::EmailCode;
 use crate::config::{InvalidField, ValidationRules};
@@ -217,6 +219,7 @@ impl<'a> ApplyContext<'a> {
             Action::TurnOffNotifications { subject, events } => self.disable_notifications(subject, events),
             Action::DailyTask { task, step } => self.apply_task_step(task, step),
             Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
+            Action::SealWebhookPath(path) => self.seal_webhook_path(&path),
             Action::EndSession { session, site, subject, until } => {
                 self.end_session(session, site, subject, until)
             }
@@ -257,6 +260,7 @@ impl<'a> ApplyContext<'a> {
                 self.decide_named_attempt(&attempt, is_correct)
             }
             Action::RecordAllowances(batch) => self.record_allowances(batch),
+            Action::ReviewRecoveryCodes(reviews) => self.review_recovery_codes(reviews),
             Action::RemovePersonalData(person) => {
                 self.remove_personal_data(*person);
                 Ok(CommandEffect::Done)

@@ -40,6 +40,7 @@ use crate::state::offline::{OfflineKeys, StoredResponse};
 use crate::state::placement::Placement;
 use crate::state::realm_keys::RealmKeys;
 use crate::state::recent_events::{EventKind, RecentEvents};
+use crate::state::recovered_codes::CodeStatus;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
@@ -158,6 +159,7 @@ pub enum CellKey {
     TypedNames(KeyedHash),
     DomainHistorySince,
     RecentEvents(Option<KeyedHash>, EventKind),
+    RecoveredCodes(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -256,6 +258,7 @@ pub enum StateCell {
     TypedNames(TypedNames),
     DomainHistorySince(Timestamp),
     RecentEvents(RecentEvents),
+    RecoveredCodes(CodeStatus),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

@@ -1,10 +1,12 @@
 //! What can be asked of the cluster. A command carries everything that its application needs: the actor, the time,
 //! new ids.
 
+mod audited;
 mod levels;
 mod nodes;
 mod promised_emails;
 mod roles;
+mod rollback;
 mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
@@ -43,6 +45,7 @@ use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::personal_data::PersonRemoval;
 use crate::state::placement::PlacementChange;
+use crate::state::recovered_codes::CodeReview;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::state::token::{ApiToken, JoinToken};
 use crate::state::webhook::WebhookStep;
@@ -458,6 +461,8 @@ pub enum Action {
     WithEmails(Box<JsonDocument<Self>>, PromisedEmails),
     /// For a change that is no command.
     QueuePromisedEmails(PromisedEmails),
+    ReviewRecoveryCodes(Vec<(KeyedHash, CodeReview)>),
+    SealWebhookPath(super::webhook::SealedWebhookPath),
 }
 
 impl Action {
@@ -477,23 +482,5 @@ impl Action {
             Self::ChangeConfig { base, .. } | Self::EditConfig { base, .. } => Some(*base),
             _ => None,
         }
-    }
-
-    /// Whether it leaves a record in the audit, also when it is refused. A command that advances a webhook
-    /// must not: the webhook would have to receive that record.
-    #[must_use]
-    pub fn is_audited(&self) -> bool {
-        !matches!(
-            self.bare(),
-            Self::MoveWebhook { .. }
-                | Self::NoteTokenUse(_)
-                | Self::TrackObject(..)
-                | Self::StoreCookie { .. }
-                | Self::RememberBrowser { .. }
-                | Self::TakeBackAttempts { .. }
-                | Self::RememberClaimedStaff { .. }
-                | Self::MarkHadFactor(_)
-                | Self::RecordAllowances(_)
-        )
     }
 }

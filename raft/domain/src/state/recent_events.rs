@@ -37,6 +37,7 @@ pub enum EventKind {
     DuplicateId,
     /// This and the next ones concern the realm.
     SetupLinkMade,
+    MirrorRebuilt,
     EmailSent,
     OperatorSignedIn,
     /// A password policy in shadow mode would have refused a password.
@@ -49,6 +50,7 @@ impl EventKind {
     #[must_use]
     pub const fn lifetime(self) -> Span {
         match self {
+            Self::MirrorRebuilt => Span::minutes(2),
             Self::PasswordRefused | Self::AddressRemoved | Self::PasscodeSpent => Span::hours(1),
             Self::LinkSent | Self::CallDeclined | Self::DuplicateId | Self::SetupLinkMade => Span::days(1),
             Self::ApprovalDenied | Self::ObjectionAlerted => Span::days(7),
@@ -144,6 +146,7 @@ impl RealmState {
     pub(super) fn event_key(&self, record: &AuditRecord) -> Option<EventKey> {
         let kind = match (&record.event, &record.actor) {
             (AuditEvent::SetupLinkMade, _) => return Some((None, EventKind::SetupLinkMade)),
+            (AuditEvent::MirrorRebuilt, _) => return Some((None, EventKind::MirrorRebuilt)),
             (AuditEvent::MailClosed(_, EmailResult::Sent), _) => return Some((None, EventKind::EmailSent)),
             (AuditEvent::SignedIn(Site::Helpdesk), _) => return Some((None, EventKind::OperatorSignedIn)),
             (AuditEvent::PasswordWouldBeRefused(policy), _) => {

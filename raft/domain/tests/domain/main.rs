@@ -33,6 +33,8 @@ mod promised_emails;
 #[cfg(test)]
 mod properties;
 #[cfg(test)]
+mod recovered_codes;
+#[cfg(test)]
 mod restore;
 mod revocation;
 #[cfg(test)]

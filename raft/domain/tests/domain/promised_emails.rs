@@ -25,6 +25,9 @@ proptest! {
                 prop_assert!(!with_emails(&action).is_allowed_for(role));
             }
             if action.is_allowed_for(NodeRole::Voter) {
+                let traits =
+                    |action: &Action| (action.relies_on_proof(), action.is_irreversible(), action.is_audited());
+                prop_assert_eq!(traits(&action), traits(&bare));
                 let read = bincode::serde::decode_from_slice(&bytes(&action), bincode::config::standard());
                 let (read, _): (Action, usize) = read.unwrap();
                 prop_assert_eq!(read, action);

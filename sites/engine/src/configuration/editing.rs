@@ -3,7 +3,7 @@
 
 use super::judgement::Judgement;
 use super::plan::{ChangePlan, PLAN_FRESHNESS, ProblemFormatter};
-use super::{directory_names, history, scripts, sealed_passwords, tracking};
+use super::{directory_names, history, scripts, sealed_passwords, tracking, webhook_paths};
 use crate::audit::note::seal_with_facts;
 use crate::error::AppError;
 use crate::locale::realm_texts;
@@ -164,6 +164,7 @@ impl DraftEdit {
         if current.revision != edit.base {
             return Err(EditError::Stale(current));
         }
+        webhook_paths::seal_entered(ports, &state, &mut edit.change)?;
         if let PasswordOrigin::Submitted(_) = edit.passwords {
             edit.problems.extend(sealed_passwords::find_undecryptable(ports, &edit.change));
         }

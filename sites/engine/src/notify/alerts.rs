@@ -28,7 +28,7 @@ pub async fn prepare(ports: &Ports, actor: &Actor, text: &str, note: &str) -> Pr
 }
 
 /// Reports a change that is no single command.
-pub async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
+pub(crate) async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
     promise::queue(ports, actor, prepare(ports, actor, text, note).await).await;
 }
 

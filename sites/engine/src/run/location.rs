@@ -64,6 +64,13 @@ impl RunContext<'_> {
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
+    pub(super) fn has_password_inside(&self) -> bool {
+        let is_password = |activity: &Activity| matches!(activity, Activity::AuthenticateWithPassword(_));
+        self.location == Location::Inside
+            && self.progress.password_doubted_until.is_none()
+            && self.run_config.has_completed(self.progress, is_password)
+    }
+
     pub(crate) async fn is_first_registration_refused(&self) -> Result<bool, AppError> {
         if self.is_anonymous() || self.has_passcode() || self.may_register_first()? {
             return Ok(false);

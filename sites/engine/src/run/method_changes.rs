@@ -18,7 +18,7 @@ impl RunContext<'_> {
 
     /// Whether the user may change their methods now, or what they have to show first.
     pub(crate) async fn authorize_method_change(&self) -> Result<GuardDecision, AppError> {
-        self.check_guard(self.has_passcode(), self.may_register_first()?).await
+        self.check_guard(self.has_passcode(), true).await
     }
 
     /// The factors of which the user has to show one before they change their password here. It takes what a change of methods takes,
@@ -41,7 +41,7 @@ impl RunContext<'_> {
     async fn check_guard(
         &self,
         has_passcode: bool,
-        may_register_first: bool,
+        accepts_password: bool,
     ) -> Result<GuardDecision, AppError> {
         let run = self.progress.session_id(&self.app.ports)?;
         let strength = self.progress.strength();
@@ -57,7 +57,8 @@ impl RunContext<'_> {
                 methods: self.methods(),
                 has_registered: self.progress.has_registered,
                 has_passcode,
-                may_register_first,
+                may_register_first: accepts_password && self.may_register_first()?,
+                has_password_inside: accepts_password && self.has_password_inside(),
             },
         )
         .await

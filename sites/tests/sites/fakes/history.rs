@@ -5,6 +5,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
+use passquorum_domain::state::CellKey;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -24,6 +25,17 @@ pub(crate) struct FakeHistory {
 impl FakeHistory {
     pub(super) fn of(consensus: Arc<FakeConsensus>, vault: Arc<FakeVault>) -> Self {
         Self { consensus, vault, users: Mutex::default(), older: Mutex::default(), is_down: false.into() }
+    }
+
+    /// Takes all but the latest records out of the state's window.
+    pub(crate) fn shrink_window(&self, size: usize) {
+        let (full, mut state) = (self.consensus.state(), self.consensus.state());
+        for record in full.audit().take(full.audit().count().saturating_sub(size)) {
+            let entry = audit_text::history_entry(&*self.vault, &full.flatten_record(record));
+            self.older.lock().unwrap().push(entry);
+            state.remove_cell(CellKey::Audit(record.seq));
+        }
+        self.consensus.set_state(state);
     }
 
     fn times(&self) -> Vec<Timestamp> {

@@ -10,10 +10,8 @@ use crate::staff::administrator;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::ApproverKind;
-use passquorum_domain::state::CellKey;
 use passquorum_domain::state::command::Action;
 use passquorum_factors::totp::TotpKey;
-use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::configuration::setup;
 use passquorum_sites_engine::profiles::{objectors, user_methods};
 use rand::SeedableRng as _;
@@ -141,13 +139,7 @@ impl Scene {
                 .apply(Action::Record { event: AuditEvent::PeopleSearched, subject: None })
                 .unwrap();
         }
-        let (full, mut state) = (world.consensus.state(), world.consensus.state());
-        for record in full.audit().take(full.audit().count().saturating_sub(window)) {
-            let entry = audit_text::history_entry(&*world.vault, &full.flatten_record(record));
-            world.history.older.lock().unwrap().push(entry);
-            state.remove_cell(CellKey::Audit(record.seq));
-        }
-        world.consensus.set_state(state);
+        world.history.shrink_window(window);
     }
 }
 

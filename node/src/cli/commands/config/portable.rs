@@ -19,7 +19,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 
 pub(super) async fn export(output: &OutputArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    let saved = backup::download_sealed(&client, API_PATH, file, seal, false).await?;
+    let saved = backup::download_sealed(&client, API_PATH, file, seal, None).await?;
     saved.file.persist()?;
     super::print_written(output, file)
 }
@@ -47,6 +47,7 @@ pub(super) async fn import(
             return Ok(exit);
         }
     }
-    let response = client.send(Method::PUT, API_PATH, &headers, plaintext.to_vec()).await?;
+    let path = [API_PATH, plan_args.force.query()].concat();
+    let response = client.send(Method::PUT, &path, &headers, plaintext.to_vec()).await?;
     plan::print_saved(&serde_json::from_slice(response.body())?, "", output.json)
 }

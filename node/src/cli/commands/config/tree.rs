@@ -6,7 +6,7 @@
 
 use super::plan::{self, format_differences};
 use super::{CliError, CliExitCode, data_dir, history, print_line, print_result};
-use crate::cli::args::{ApplyArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
+use crate::cli::args::{ApplyArgs, ForceArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::safe_defaults;
 use crate::cli::commands::{eprint_line, input_file};
@@ -59,7 +59,16 @@ async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, Cl
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
     let mut effective = parsed.config.clone();
     let ignored = defaults.map_or_else(Vec::new, |_| effective.turn_protections_on());
-    let changes = diff_configs(&current, &effective);
+    let mut changes = diff_configs(&current, &effective);
+    // Only the node can compare a path in clear with the sealed one.
+    if defaults.is_some()
+        && effective.general.webhooks.iter().any(|webhook| webhook.url.clear_path().is_some())
+    {
+        let change = ConfigChange::Replace(Box::new(parsed.config.clone()));
+        if let Ok(response) = plan::fetch(client, current.revision, &change).await {
+            changes = serde_json::from_value::<ChangePlan>(response)?.differences;
+        }
+    }
     Ok(TreeDiff { parsed, current, changes, ignored })
 }
 
@@ -99,7 +108,8 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
         fields.insert("exported_at".to_owned(), json!(parsed.revision));
         fields.insert("current".to_owned(), json!(current.revision));
     }
-    let plan_args = PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning };
+    let plan_args =
+        PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning, force: ForceArgs::default() };
     Ok(plan::review(&response, plan_args, args.source.output.json)?.unwrap_or(CliExitCode::Success))
 }
 
@@ -119,11 +129,12 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     }
     let change = ConfigChange::Replace(Box::new(parsed.config));
     if args.tree.fail_on_warning {
-        let plan_args = PlanArgs { dry_run: false, fail_on_warning: true };
+        let plan_args = PlanArgs { dry_run: false, fail_on_warning: true, force: args.force };
         plan::review(&plan::fetch(&client, base, &change).await?, plan_args, output.json)?;
     }
     let request = json!({ "base": base, "change": write_change(&change), "comment": args.comment });
-    let response: ConfigChangeResponse = match client.post(plan::CHANGES_PATH, &request).await {
+    let path = [plan::CHANGES_PATH, args.force.query()].concat();
+    let response: ConfigChangeResponse = match client.post(&path, &request).await {
         Err(ClientError::Refused(problem)) if problem.code == ErrorCode::StaleRevision.as_str() => {
             return Err(conflict_error(&client, parsed.revision, args).await?);
         }

@@ -83,15 +83,21 @@ pub(super) async fn restore_and_compare(
     let recipient = run_cli(&["backup", "keygen", &key]).await?;
     let written = load.acknowledged_keys();
     let started_at = Instant::now();
-    run_cli_for_node(data.path(), &["backup", &file, "--recipient", &recipient, "--temporary"]).await?;
+    run_cli_for_node(
+        data.path(),
+        &["backup", &file, "--recipient", &recipient, "--temporary", "--no-history"],
+    )
+    .await?;
     journal.record_duration("backup_ms", started_at.elapsed());
     journal.record_metric("backup_bytes", std::fs::metadata(&file)?.len());
     journal.log_event("a backup is taken");
 
     let started_at = Instant::now();
-    let restore =
-        [["backup", "restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS]
-            .concat();
+    let restore = [
+        ["backup", "restore", &file, "--test", "--key", &key, "--name", "rehearsal"].as_slice(),
+        &UNUSED_ADDRESS_ARGS,
+    ]
+    .concat();
     run_cli_for_node(Path::new(&node), &restore).await?;
     let restored = recover_state(&DataDir::new(Path::new(&node)).store_dir()).await?;
     journal.record_duration("restore_ms", started_at.elapsed());

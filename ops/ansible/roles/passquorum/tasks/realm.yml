@@ -54,7 +54,7 @@
 
     - name: Set the backup schedule
       ansible.builtin.command: >-
-        passquorum backup schedule set --json {{ '--history' if passquorum_backup.history | default(false) | bool else '' }}
+        passquorum backup schedule set --json {{ '--history' if passquorum_backup.history | default(true) | bool else '--no-history' }}
         {% for option, value in passquorum_backup.items() if option != 'history' %} --{{ option }} {{ value | quote }}{% endfor %}
       register: passquorum_schedule
       changed_when: passquorum_schedule.rc == 0 and (passquorum_schedule.stdout | from_json).changed

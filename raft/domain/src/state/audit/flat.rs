@@ -105,6 +105,7 @@ impl BackupEvent {
             Self::ScheduleSet | Self::ScheduleRemoved => "backup.schedule",
             Self::Requested => "backup.request",
             Self::Completed(_) | Self::Failed(_) => "backup.complete",
+            Self::KeyExported(_) | Self::KeyConfirmed(_) => "backup.key",
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Which nodes may propose an action.
 
 use super::Action;
-use crate::state::backups::BackupChange;
+use crate::state::backups::{BackupChange, BackupKeyStep};
 use crate::state::bulk_task::BulkStep;
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
@@ -41,6 +41,7 @@ impl Action {
                     | Self::RemoveCredential { .. }
                     | Self::ChangeCredential { .. }
                     | Self::UseCredential { .. }
+                    | Self::ReviewRecoveryCodes(_)
                     | Self::BeginExchange { .. }
                     | Self::EndExchange { .. }
                     | Self::RememberPasswords { .. }
@@ -64,7 +65,14 @@ impl Action {
                     | Self::RecordIdOwners(OwnerRecord::Owned { .. })
                     | Self::Object(_)
                     | Self::RememberClaimedStaff { .. }
-                    | Self::Backup(BackupChange::Manual { .. } | BackupChange::Scheduled { .. })
+                    | Self::Backup(
+                        BackupChange::Manual { .. }
+                            | BackupChange::Scheduled { .. }
+                            | BackupChange::Key {
+                                step: BackupKeyStep::Exported | BackupKeyStep::Confirmed,
+                                ..
+                            }
+                    )
                     | Self::Call(..)
                     | Self::Approval(_)
                     | Self::Trust(..)

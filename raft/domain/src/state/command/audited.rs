@@ -1,0 +1,23 @@
+//! Which actions leave an audit record.
+
+use super::Action;
+
+impl Action {
+    /// Whether it leaves a record in the audit, also when it is refused. A command that advances a webhook
+    /// must not: the webhook would have to receive that record.
+    #[must_use]
+    pub fn is_audited(&self) -> bool {
+        !matches!(
+            self.bare(),
+            Self::MoveWebhook { .. }
+                | Self::NoteTokenUse(_)
+                | Self::TrackObject(..)
+                | Self::StoreCookie { .. }
+                | Self::RememberBrowser { .. }
+                | Self::TakeBackAttempts { .. }
+                | Self::RememberClaimedStaff { .. }
+                | Self::MarkHadFactor(_)
+                | Self::RecordAllowances(_)
+        )
+    }
+}
