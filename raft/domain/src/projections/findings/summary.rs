@@ -159,6 +159,14 @@ mod tests {
     }
 
     #[test]
+    fn a_rollback_that_no_node_witnessed_stops_all_users() {
+        assert_eq!(
+            summary(&[finding(FindingCode::RolledBack)], &ReadyNodes::new()),
+            Some("Users cannot reset")
+        );
+    }
+
+    #[test]
     fn disks_are_named_if_they_keep_a_majority_from_being_a_quorum() {
         let low = |id: u64| finding(FindingCode::DiskLow).with_severity(Severity::Bad).on(NodeId(id));
         let full = |id: u64| low(id).with_effect(Effect::StopsWrites);

@@ -86,7 +86,7 @@ pub(super) fn judge_effects(
     let stops_last_node = |finding: &Finding| {
         matches!(finding.effect(), Effect::StopsNode | Effect::StopsWrites)
             && ready.is_empty()
-            && finding.node.is_some_and(|node| node == status.node || finding.severity == Severity::Bad)
+            && (finding.node == Some(status.node) || finding.severity == Severity::Bad)
     };
     let stops_all = |node: Option<NodeId>| {
         findings.iter().any(|finding| finding.node == node && finding.effect() == Effect::StopsAll)
