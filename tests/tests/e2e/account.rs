@@ -39,3 +39,24 @@ async fn an_access_account_changes_in_one_step_once_the_domain_takes_it() {
     Visitor::new().register(&world.base(3), "alice", &seeded_password("alice"), ANSWERS).await;
     world.stop().await;
 }
+
+#[tokio::test]
+async fn a_base_without_the_users_and_a_misspelt_profile_attribute_are_refused() {
+    let world = World::start_with_own_domain().await;
+    let config = async || world.realm.passquorum(1, &["config", "show"]).await.unwrap();
+    let set = async |options: &[&str]| {
+        let command = [&["connection", "set", "--domain", "CORP"], options].concat();
+        world.realm.passquorum_with_input(1, &command, "\n").await
+    };
+    let before = config().await;
+    for (options, cause) in [
+        (["--base", "CN=Computers,DC=corp,DC=example,DC=test"], "is below the new base"),
+        (["--profile-attribute", "coment"], "has no attribute coment"),
+    ] {
+        let refusal = set(&options).await.unwrap_err().to_string();
+        assert!(refusal.contains(cause), "{refusal}");
+        assert_eq!(config().await, before);
+    }
+    set(&["--profile-attribute", "carLicense"]).await.unwrap();
+    world.stop().await;
+}

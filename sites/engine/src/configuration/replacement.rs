@@ -4,11 +4,11 @@
 
 use super::directory_names::served_ous;
 use super::editing::{EditError, ValidatedEdit};
-use super::plan::ConfigChangeResponse;
+use super::judgement::people::PeopleComparison;
+use super::plan::{ConfigChangeResponse, PLAN_FRESHNESS};
 use super::service_checks::{self, CheckTarget, OutsideService};
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::request_log;
 use crate::users::objects;
 use futures::FutureExt as _;
 use futures::future::{join, join_all};
@@ -43,6 +43,9 @@ pub async fn test_and_save(
     let save = async move {
         let (failed_tests, mut problems) = test_servers(&ports, &edit.current, &edit.next).boxed().await;
         problems.extend(test_staff_groups(&ports, &edit.current, &edit.next).boxed().await);
+        if problems.is_empty() {
+            problems = test_user_settings(&ports, &edit.current, &edit.next).boxed().await;
+        }
         if !problems.is_empty() {
             let causes: Vec<_> = problems.iter().map(|problem| problem.message.as_str()).collect();
             ports.record_audit(actor, AuditEvent::ConfigRefused(None, None), None, &causes.join(" ")).await?;
@@ -53,7 +56,7 @@ pub async fn test_and_save(
         let revision = edit.commit(&ports, actor, &note).await?;
         Ok(TestedSave::Saved(ConfigChangeResponse { revision, plan }))
     };
-    tokio::spawn(save.instrument(request_log::current_span())).await.map_err(AppError::internal)?
+    tokio::spawn(save.in_current_span()).await.map_err(AppError::internal)?
 }
 
 /// The setting of a target, and the name that tells it from others there. Servers that stand in for each other have no name.
@@ -161,6 +164,39 @@ async fn find_missing_rights(
         }
         Err(_) => None,
     }
+}
+
+/// A connection passes its own test with a base that holds other users, or an attribute that does not exist.
+async fn test_user_settings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem> {
+    let changed = next.connections.iter().filter_map(|new| Some((current.connection(new.id)?, new)));
+    let (mut messages, mut has_new_base) = (Vec::new(), false);
+    for (old, new) in changed {
+        has_new_base |= old.ldaps().zip(new.ldaps()).is_some_and(|(old, new)| old.base != new.base);
+        messages.extend(describe_unknown_attribute(ports, old, new).await);
+    }
+    if has_new_base {
+        let stranded = PeopleComparison::between(ports, current, next, PLAN_FRESHNESS).await.stranded;
+        messages.extend(
+            stranded.iter().map(|name| format!("No user of the policy {name} is below the new base.")),
+        );
+    }
+    messages.into_iter().map(|message| ConfigProblem { field: "connections".to_owned(), message }).collect()
+}
+
+async fn describe_unknown_attribute(
+    ports: &Ports,
+    old: &DomainConnection,
+    new: &DomainConnection,
+) -> Option<String> {
+    if old.profile_attribute == new.profile_attribute {
+        return None;
+    }
+    let names = [old, new].map(|connection| connection.profile_attribute.clone());
+    let lookup = async { ports.directories.open(old.id).await?.unknown_attributes(&names).await };
+    let unknown = timeout(LOOKUP_TIMEOUT, lookup).await.ok()?.ok()?;
+    let [before, after] = &names;
+    (unknown == names[1..])
+        .then(|| format!("{} has no attribute {after}, which would replace {before}.", new.alias))
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -43,6 +43,8 @@ pub(crate) struct PeopleComparison {
     gained_roles: BTreeMap<Role, Names>,
     /// Whole sentences about policies, connections and the full role that are left without users.
     emptied: Vec<String>,
+    /// Policies that lose all their users, neither by their own scope nor to another policy.
+    pub(crate) stranded: Vec<String>,
     /// Why the users are unknown. There is no other result then.
     pub(crate) failures: Vec<String>,
 }
@@ -162,10 +164,13 @@ impl PeopleComparison {
             comparison.add_user(current, &name, &old, &UserOutcome::default(), outside);
         }
         for policy in next.policies.iter().filter(|policy| !served.contains(&policy.id)) {
-            if served_before.contains(&policy.id)
-                || current.policy(policy.id).is_none_or(|old| old.scope != policy.scope)
-            {
-                comparison.emptied.push(describe_unused(policy, preceded_by.get(&policy.id)));
+            let has_new_scope = current.policy(policy.id).is_none_or(|old| old.scope != policy.scope);
+            if served_before.contains(&policy.id) || has_new_scope {
+                let predecessor = preceded_by.get(&policy.id);
+                comparison.emptied.push(describe_unused(policy, predecessor));
+                if !has_new_scope && predecessor.is_none() {
+                    comparison.stranded.push(policy.name.to_string());
+                }
             }
         }
         comparison.add_emptied(current, after, has_administrator);
