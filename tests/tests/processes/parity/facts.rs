@@ -5,8 +5,16 @@ use std::time::UNIX_EPOCH;
 use uuid::Uuid;
 
 /// Fields that count the runs, name the actor, or are encrypted with a random nonce. Only their presence is compared.
-const VARYING_FIELDS: [&str; 7] =
-    ["/revision", "/ConfigChanged", "state/events", "/last_used_at", "/made_by", "/secret", "/token"];
+const VARYING_FIELDS: [&str; 8] = [
+    "/revision",
+    "/ConfigChanged",
+    "state/events",
+    "/last_used_at",
+    "/made_by",
+    "/secret",
+    "/token",
+    "webhooks/0/path",
+];
 
 /// A larger number is a time, in milliseconds since 1970.
 const MIN_TIMESTAMP: i64 = 1_000_000_000_000;
