@@ -3,10 +3,7 @@
 
 mod lookup;
 
-use super::{
-    CliError, data_dir, doctor, eprint_line, first_steps, input_file, missing_option, print_line,
-    secret_input,
-};
+use super::{CliError, data_dir, doctor, eprint_line, first_steps, input_file, print_line, secret_input};
 use crate::cli::args::ConnectionArgs;
 use crate::cli::client::LocalClient;
 use crate::config::file;
@@ -92,7 +89,10 @@ impl RequiredSettings {
         ca_pem: Option<String>,
         stored: Option<&LdapsSettings>,
     ) -> Result<Self, CliError> {
-        let stored = |option| stored.ok_or_else(|| missing_option(option));
+        let stored = |option| {
+            let unknown = || format!("the realm has no connection {}; to add one, give {option}", args.alias);
+            stored.ok_or_else(|| CliError::usage(unknown()))
+        };
         let or_stored = |given: Option<String>, option, read: fn(&LdapsSettings) -> String| {
             given.map_or_else(|| stored(option).map(read), Ok)
         };

@@ -92,7 +92,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 15] = [
     Safeguard {
         name: "private-address-outside",
         title: "A private address as the second method outside the company network",
-        effect: "Where a reset or unlock needs two methods, the second can be a code to the user's private address. A stolen, unlocked phone may hold both app and mailbox. It never counts for privileged users. It takes effect once there is a mail server.",
+        effect: "Where a reset or unlock needs two methods, the second can be a code to the user's private address. A stolen, unlocked phone may hold both app and mailbox. It never counts for privileged users. It needs a mail server.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_private_address = true),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_private_address = false),
@@ -132,7 +132,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 15] = [
     Safeguard {
         name: "passcode-delay",
         title: "Delay temporary access codes",
-        effect: "A code from the helpdesk works only after 15 minutes, so that the user has time to report an impostor. It takes effect once there is a mail server.",
+        effect: "A code from the helpdesk works only after 15 minutes, so that the user has time to report an impostor. It needs a mail server.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.passcode_delay.get_or_insert(PASSCODE_DELAY);
