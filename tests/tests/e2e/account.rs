@@ -51,6 +51,7 @@ async fn a_base_without_the_users_and_a_misspelt_profile_attribute_are_refused()
     let before = config().await;
     for (options, cause) in [
         (["--base", "CN=Computers,DC=corp,DC=example,DC=test"], "is below the new base"),
+        (["--base", "OU=People,DC=corp,DC=example,DC=test"], "No administrator with the full role"),
         (["--profile-attribute", "coment"], "has no attribute coment"),
     ] {
         let refusal = set(&options).await.unwrap_err().to_string();

@@ -176,9 +176,7 @@ async fn test_user_settings(ports: &Ports, current: &RealmConfig, next: &RealmCo
     }
     if has_new_base {
         let stranded = PeopleComparison::between(ports, current, next, PLAN_FRESHNESS).await.stranded;
-        messages.extend(
-            stranded.iter().map(|name| format!("No user of the policy {name} is below the new base.")),
-        );
+        messages.extend(stranded.iter().map(|who| format!("No {who} is below the new base.")));
     }
     messages.into_iter().map(|message| ConfigProblem { field: "connections".to_owned(), message }).collect()
 }

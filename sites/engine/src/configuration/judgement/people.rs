@@ -43,7 +43,7 @@ pub(crate) struct PeopleComparison {
     gained_roles: BTreeMap<Role, Names>,
     /// Whole sentences about policies, connections and the full role that are left without users.
     emptied: Vec<String>,
-    /// Policies that lose all their users, neither by their own scope nor to another policy.
+    /// The policies and the full role, if they lose all their users although they name the same ones.
     pub(crate) stranded: Vec<String>,
     /// Why the users are unknown. There is no other result then.
     pub(crate) failures: Vec<String>,
@@ -139,6 +139,7 @@ impl PeopleComparison {
         };
         before.for_each(ports, record).await?;
         let served_before: BTreeSet<_> = users.values().filter_map(|(_, user)| user.policy).collect();
+        let had_administrator = users.values().any(|(_, user)| user.roles.contains(&Role::Full));
         let mut comparison = Self::default();
         let (mut served, mut preceded_by) = (BTreeSet::new(), BTreeMap::new());
         let mut has_administrator = false;
@@ -169,11 +170,11 @@ impl PeopleComparison {
                 let predecessor = preceded_by.get(&policy.id);
                 comparison.emptied.push(describe_unused(policy, predecessor));
                 if !has_new_scope && predecessor.is_none() {
-                    comparison.stranded.push(policy.name.to_string());
+                    comparison.stranded.push(format!("user of the policy {}", policy.name));
                 }
             }
         }
-        comparison.add_emptied(current, after, has_administrator);
+        comparison.add_emptied(current, after, had_administrator, has_administrator);
         Ok(comparison)
     }
 
@@ -200,7 +201,13 @@ impl PeopleComparison {
         }
     }
 
-    fn add_emptied(&mut self, current: &RealmConfig, after: &UserSurvey<'_>, has_administrator: bool) {
+    fn add_emptied(
+        &mut self,
+        current: &RealmConfig,
+        after: &UserSurvey<'_>,
+        had_administrator: bool,
+        has_administrator: bool,
+    ) {
         let next = after.config;
         for connection in next.connections.iter().filter(|connection| has_filter(connection)) {
             let listing = after.listings.iter().find(|listing| listing.connection.id == connection.id);
@@ -219,6 +226,9 @@ impl PeopleComparison {
                 .any(|group| current.connection(group.connection) != next.connection(group.connection));
         if is_changed && !has_administrator && !is_unknown {
             self.emptied.push(NO_ADMINISTRATOR_WARNING.to_owned());
+            if had_administrator && old_groups == groups {
+                self.stranded.push("administrator with the full role".to_owned());
+            }
         }
     }
 
