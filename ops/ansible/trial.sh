@@ -104,6 +104,7 @@ refuses() { if play "${@:2}" || ! grep -qF -- "$1" "$logs/$2.log"; then fail "$2
 # expect COMMAND JQ-FILTER
 expect() { on n2 "passquorum $1" | jq --exit-status "$2" >/dev/null || fail "$1: not $2"; }
 set_variable() { echo "$1: $2" >"$state/group_vars/passquorum/$1.yml"; }
+export_tree() { on n1 'rm -rf tree && passquorum config export --tree tree >/dev/null && tar -c tree' | tar -x -C "$state"; }
 set_organisation() { sed -i "s/^organisation = .*/organisation = \"$1\"/" "$state/tree/general.toml"; }
 save_journals() { for host in "${!address[@]}"; do journalctl --root "$state/$host/disk" &>"$logs/$host.journal" || true; done; }
 
@@ -152,7 +153,7 @@ for target in "${address[n1]}/8443" "${address[n1]}/7400" 127.0.0.1/18443; do
 done
 changes_nothing install-again
 
-on n1 'passquorum config export --tree tree >/dev/null && tar -c tree' | tar -x -C "$state"
+export_tree
 set_variable passquorum_config_tree "$state/tree"
 set_organisation First
 set_variable passquorum_zone '"Zone-{{ inventory_hostname }}"'
@@ -174,6 +175,7 @@ expect 'config show' '.general.organisation == "Second"'
 expect 'status --json' 'all(.members[]; .zone == "zone-" + .name and (.tie_breaker == true) == (.name == "n3"))'
 expect 'backup schedule show --json' '.schedule.keep == 3 and .schedule.history'
 on n2 passquorum backup schedule run || fail 'a node wrote no backup'
+export_tree
 changes_nothing finalise-again
 
 refuses 'runs with its former node.toml' wrong-setting -e '{"passquorum_settings": {"site": {"unknown": 1}}}'

@@ -1,22 +1,4 @@
 ---
-- name: Read the feature level
-  ansible.builtin.command: passquorum upgrade status --json
-  register: passquorum_upgrade
-  changed_when: false
-
-- name: Finish the upgrade
-  vars:
-    passquorum_levels: "{{ passquorum_upgrade.stdout | from_json }}"
-  ansible.builtin.command: passquorum upgrade finalise {{ '--accept-outside' if passquorum_accept_outside | bool else '' }}
-  register: passquorum_finalised
-  when: passquorum_finalise_upgrade | bool and passquorum_levels.level < passquorum_levels.supported
-  changed_when: true
-
-- name: Show what the upgrade has changed
-  ansible.builtin.debug:
-    var: passquorum_finalised.stdout_lines
-  when: passquorum_finalised is not skipped
-
 - name: Read the members
   ansible.builtin.command: passquorum status --json
   register: passquorum_status
@@ -62,3 +44,22 @@
 - name: Apply the configuration tree
   ansible.builtin.include_tasks: tree.yml
   when: passquorum_config_tree is defined
+
+# Last, because finalising makes a revision, which outdates the tree.
+- name: Read the feature level
+  ansible.builtin.command: passquorum upgrade status --json
+  register: passquorum_upgrade
+  changed_when: false
+
+- name: Finish the upgrade
+  vars:
+    passquorum_levels: "{{ passquorum_upgrade.stdout | from_json }}"
+  ansible.builtin.command: passquorum upgrade finalise {{ '--accept-outside' if passquorum_accept_outside | bool else '' }}
+  register: passquorum_finalised
+  when: passquorum_finalise_upgrade | bool and passquorum_levels.level < passquorum_levels.supported
+  changed_when: true
+
+- name: Show what the upgrade has changed
+  ansible.builtin.debug:
+    var: passquorum_finalised.stdout_lines
+  when: passquorum_finalised is not skipped
