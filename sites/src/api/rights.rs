@@ -6,11 +6,12 @@ use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
 use axum::Json;
 use axum::extract::State;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::ports::{AccessRight, Consistency, RightsQuery, RightsReport};
+use passquorum_domain::ports::{Consistency, RightsQuery, RightsReport};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::configuration::replacement::is_for_profiles;
 use passquorum_sites_engine::configuration::{directory_names, foreign_members, unproven_roles};
 use passquorum_sites_engine::users::domain_lockouts;
 use serde::Deserialize;
@@ -56,15 +57,6 @@ pub(super) async fn check_rights(
         }
     }
     report.map(Json).ok_or_else(|| ApiError::bad_input("path", "this connection has no service account"))
-}
-
-fn is_for_profiles(right: &AccessRight, connection: &DomainConnection) -> bool {
-    let (AccessRight::Read(attribute) | AccessRight::Write(attribute) | AccessRight::KeepProfile(attribute)) =
-        right
-    else {
-        return false;
-    };
-    *attribute == connection.profile_attribute
 }
 
 fn build_query(

@@ -41,7 +41,7 @@ async fn an_access_account_changes_in_one_step_once_the_domain_takes_it() {
 }
 
 #[tokio::test]
-async fn a_base_without_the_users_and_a_misspelt_profile_attribute_are_refused() {
+async fn settings_that_leave_out_the_users_or_cannot_hold_their_profiles_are_refused() {
     let world = World::start_with_own_domain().await;
     let config = async || world.realm.passquorum(1, &["config", "show"]).await.unwrap();
     let set = async |options: &[&str]| {
@@ -50,8 +50,9 @@ async fn a_base_without_the_users_and_a_misspelt_profile_attribute_are_refused()
     };
     let before = config().await;
     for (options, cause) in [
-        (["--base", "CN=Computers,DC=corp,DC=example,DC=test"], "is below the new base"),
-        (["--base", "OU=People,DC=corp,DC=example,DC=test"], "No administrator with the full role"),
+        (["--base", "CN=Computers,DC=corp,DC=example,DC=test"], "no user of the policy"),
+        (["--base", "OU=People,DC=corp,DC=example,DC=test"], "no administrator with the full role"),
+        (["--profile-attribute", "adminDescription"], "could no longer"),
         (["--profile-attribute", "coment"], "has no attribute coment"),
     ] {
         let refusal = set(&options).await.unwrap_err().to_string();

@@ -248,7 +248,7 @@ pub struct ValidatedEdit {
 }
 
 impl ValidatedEdit {
-    async fn judge(&self, ports: &Ports, freshness: Freshness) -> Judgement {
+    pub(super) async fn judge(&self, ports: &Ports, freshness: Freshness) -> Judgement {
         let judge = || Judgement::between(ports, &self.current, &self.next, freshness).boxed();
         self.judgement.get_or_init(judge).await.clone()
     }

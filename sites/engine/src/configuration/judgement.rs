@@ -18,6 +18,8 @@ pub(super) struct Judgement {
     pub(super) warnings: Vec<String>,
     /// Whether a directory could not be listed. The plan then binds no more, so that it cannot lock the service account.
     pub(super) has_failed_listing: bool,
+    /// See [`PeopleComparison::stranded`].
+    pub(super) stranded: Vec<String>,
 }
 
 impl Judgement {
@@ -44,6 +46,6 @@ impl Judgement {
         let mut paths = MergedWarnings::default();
         review::add_new_paths(&mut paths, &before, &after, now);
         warnings.extend(paths.into_sentences());
-        Self { warnings, has_failed_listing: !people.failures.is_empty() }
+        Self { warnings, has_failed_listing: !people.failures.is_empty(), stranded: people.stranded }
     }
 }

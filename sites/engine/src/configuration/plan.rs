@@ -66,7 +66,7 @@ impl ChangePlan {
         ports: &Ports,
         current: &RealmConfig,
         next: &RealmConfig,
-        Judgement { mut warnings, has_failed_listing }: Judgement,
+        Judgement { mut warnings, has_failed_listing, .. }: Judgement,
         describe: ProblemFormatter,
     ) -> Self {
         let differences = diff_configs(current, next);

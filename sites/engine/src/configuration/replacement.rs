@@ -4,7 +4,6 @@
 
 use super::directory_names::served_ous;
 use super::editing::{EditError, ValidatedEdit};
-use super::judgement::people::PeopleComparison;
 use super::plan::{ConfigChangeResponse, PLAN_FRESHNESS};
 use super::service_checks::{self, CheckTarget, OutsideService};
 use crate::error::AppError;
@@ -15,7 +14,7 @@ use futures::future::{join, join_all};
 use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::config::{ConfigProblem, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{DirectoryErrorKind, RightStatus, RightsQuery};
+use passquorum_domain::ports::{AccessRight, DirectoryError, DirectoryErrorKind, RightStatus, RightsQuery};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::finding::{Finding, Severity};
 use passquorum_domain::types::ids::ConnectionId;
@@ -44,7 +43,7 @@ pub async fn test_and_save(
         let (failed_tests, mut problems) = test_servers(&ports, &edit.current, &edit.next).boxed().await;
         problems.extend(test_staff_groups(&ports, &edit.current, &edit.next).boxed().await);
         if problems.is_empty() {
-            problems = test_user_settings(&ports, &edit.current, &edit.next).boxed().await;
+            problems = test_user_settings(&ports, &edit).boxed().await;
         }
         if !problems.is_empty() {
             let causes: Vec<_> = problems.iter().map(|problem| problem.message.as_str()).collect();
@@ -103,13 +102,8 @@ async fn test_servers(
     let mut problems = Vec::new();
     for (&new, failures) in added.iter().zip(&results) {
         let (field, _) = slot(new);
+        let causes: Vec<_> = failures.iter().map(describe_cause).collect();
         for &old in replaced.iter().filter(|old| slot(**old) == slot(new)).collect::<Vec<_>>() {
-            let mut causes: Vec<_> = failures.iter().map(describe_cause).collect();
-            if causes.is_empty()
-                && let (CheckTarget::Connection(old), CheckTarget::Connection(new)) = (old, new)
-            {
-                causes.extend(describe_lost_rights(ports, next, old, new).await);
-            }
             if !causes.is_empty() && find_failures(ports, old).await.is_empty() {
                 problems.push(ConfigProblem { field: field.to_owned(), message: causes.join(" ") });
                 break;
@@ -124,7 +118,7 @@ fn describe_cause(Finding { what, diagnostic, .. }: &Finding) -> String {
     if diagnostic.is_empty() { what.clone() } else { format!("{what} Details: “{diagnostic}”.") }
 }
 
-/// Another account, or a read-only server, accepts the password and still cannot reset one.
+/// Another account, or a read-only server, accepts the password and still cannot reset one. Another attribute may hold no profile.
 async fn describe_lost_rights(
     ports: &Ports,
     config: &RealmConfig,
@@ -132,19 +126,45 @@ async fn describe_lost_rights(
     new: &DomainConnection,
 ) -> Option<String> {
     let (before, after) = (old.ldaps()?, new.ldaps()?);
-    if before.bind_name == after.bind_name && before.servers == after.servers {
+    if (&before.bind_name, &before.servers, &old.profile_attribute)
+        == (&after.bind_name, &after.servers, &new.profile_attribute)
+    {
         return None;
     }
     let mut user_containers = served_ous(config, new.id);
     if user_containers.is_empty() {
         user_containers.push(after.base.clone());
     }
-    let query = RightsQuery { user_containers, ..RightsQuery::default() };
+    let query =
+        RightsQuery { user_containers, profile_size: config.profile_size(new.id), ..RightsQuery::default() };
     let (before, after) =
         join(find_missing_rights(ports, old, &query), find_missing_rights(ports, new, &query)).await;
-    let lost: Vec<_> = after?.difference(&before?).cloned().collect();
+    let before = before?.ok()?;
+    let mut after = match after? {
+        Ok(missing) => missing,
+        Err(error) => {
+            let is_read_only = error.reason == DirectoryErrorKind::ReadOnly;
+            return is_read_only.then(|| format!("{}: every server is read-only.", new.alias));
+        }
+    };
+    let lacked_profiles = before.iter().any(|right| is_for_profiles(right, old));
+    after.retain(|right| {
+        if is_for_profiles(right, new) {
+            new.has_users() && !lacked_profiles
+        } else {
+            !before.contains(right)
+        }
+    });
+    let lost = Vec::from_iter(after.iter().map(AccessRight::to_string).collect::<BTreeSet<_>>());
     (!lost.is_empty())
         .then(|| format!("{}: the service account could no longer: {}.", new.alias, lost.join("; ")))
+}
+
+/// Whether only profiles need this right.
+#[must_use]
+pub fn is_for_profiles(right: &AccessRight, connection: &DomainConnection) -> bool {
+    use AccessRight::{KeepProfile, Read, Write};
+    matches!(right, Read(attribute) | Write(attribute) | KeepProfile(attribute) if *attribute == connection.profile_attribute)
 }
 
 /// `None` if the directory does not tell.
@@ -152,31 +172,28 @@ async fn find_missing_rights(
     ports: &Ports,
     connection: &DomainConnection,
     query: &RightsQuery,
-) -> Option<BTreeSet<String>> {
+) -> Option<Result<Vec<AccessRight>, DirectoryError>> {
     let check = async { ports.directories.open_draft(connection).await?.check_rights(query).await };
-    match timeout(LOOKUP_TIMEOUT, check).await.ok()? {
-        Ok(report) => {
-            let missing = report?.checks.into_iter().filter(|check| check.status == RightStatus::Missing);
-            Some(missing.map(|check| check.right.to_string()).collect())
-        }
-        Err(error) if error.reason == DirectoryErrorKind::ReadOnly => {
-            Some(BTreeSet::from(["write, because every server is read-only".to_owned()]))
-        }
-        Err(_) => None,
-    }
+    let report = timeout(LOOKUP_TIMEOUT, check).await.ok()?.transpose()?;
+    Some(report.map(|report| {
+        let missing = report.checks.into_iter().filter(|check| check.status == RightStatus::Missing);
+        missing.map(|check| check.right).collect()
+    }))
 }
 
-/// A connection passes its own test with a base that holds other users, or an attribute that does not exist.
-async fn test_user_settings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem> {
-    let changed = next.connections.iter().filter_map(|new| Some((current.connection(new.id)?, new)));
-    let (mut messages, mut has_new_base) = (Vec::new(), false);
-    for (old, new) in changed {
-        has_new_base |= old.ldaps().zip(new.ldaps()).is_some_and(|(old, new)| old.base != new.base);
-        messages.extend(describe_unknown_attribute(ports, old, new).await);
+/// A connection passes its own test with a base or a filter that admits other users, and without the rights that it needs.
+async fn test_user_settings(ports: &Ports, edit: &ValidatedEdit) -> Vec<ConfigProblem> {
+    let pairs = edit.next.connections.iter().filter_map(|new| Some((edit.current.connection(new.id)?, new)));
+    let mut messages = Vec::new();
+    for (old, new) in pairs.clone() {
+        messages.extend(match describe_unknown_attribute(ports, old, new).await {
+            None => describe_lost_rights(ports, &edit.next, old, new).await,
+            unknown => unknown,
+        });
     }
-    if has_new_base {
-        let stranded = PeopleComparison::between(ports, current, next, PLAN_FRESHNESS).await.stranded;
-        messages.extend(stranded.iter().map(|who| format!("No {who} is below the new base.")));
+    if pairs.into_iter().any(|(old, new)| old.endpoint != new.endpoint) {
+        let stranded = edit.judge(ports, PLAN_FRESHNESS).await.stranded;
+        messages.extend(stranded.iter().map(|who| format!("The connection would admit no {who}.")));
     }
     messages.into_iter().map(|message| ConfigProblem { field: "connections".to_owned(), message }).collect()
 }
