@@ -166,9 +166,9 @@ impl Member {
             }
             RollbackWitness::Directory => Finding::new(
                 FindingCode::RolledBack,
-                "The voters were rolled back: the directory has the position of an entry that they have lost.",
-                "If you have a newer copy of the data, stop the voters and run `passquorum realm recover` on that copy, or restore \
-                 a newer backup. Otherwise run `passquorum realm accept-rollback` once, on a voter, and repeat the lost changes.",
+                "The voters were rolled back: they lack changes that the realm has recorded in the directory. A used code or a removed method could work again.",
+                "If a node's newer disk is left, stop the voters and run `passquorum realm recover` on that disk. Or restore a newer \
+                 backup. Otherwise run `passquorum realm accept-rollback` once, on a voter, and repeat the lost changes.",
             )
             .about("directory"),
         });

@@ -30,7 +30,7 @@ pub(super) async fn run(args: ConnectionArgs) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let (id, mut args) = lookup::resolve_connection(args, &config, || random_uuid(&SystemEntropy));
     let stored = config.connection(ConnectionId(id)).and_then(DomainConnection::ldaps);
-    let endpoint = RequiredSettings::complete(&args, ca_pem, stored)?;
+    let endpoint = RequiredSettings::complete(&args, ca_pem, &config, stored)?;
     let password = if args.bind_name.is_some() {
         Some(read_password()?)
     } else {
@@ -87,10 +87,16 @@ impl RequiredSettings {
     fn complete(
         args: &ConnectionArgs,
         ca_pem: Option<String>,
+        config: &RealmConfig,
         stored: Option<&LdapsSettings>,
     ) -> Result<Self, CliError> {
         let stored = |option| {
-            let unknown = || format!("the realm has no connection {}; to add one, give {option}", args.alias);
+            let unknown = || {
+                let known: Vec<_> = config.connections.iter().map(|other| other.alias.as_str()).collect();
+                let only =
+                    if known.is_empty() { String::new() } else { format!(", only {}", known.join(", ")) };
+                format!("the realm has no connection {}{only}; to add one, give {option}", args.alias)
+            };
             stored.ok_or_else(|| CliError::usage(unknown()))
         };
         let or_stored = |given: Option<String>, option, read: fn(&LdapsSettings) -> String| {

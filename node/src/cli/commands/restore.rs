@@ -73,6 +73,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let first_node = join::describe_node(&config, &keys);
     let wrap = keyring.wrap_for(&keys.wrap.public_key())?;
     let tokens = state.api_tokens().count();
+    let has_schedule = state.backup_status().schedule.is_some();
     let api_tokens = if args.keep_api_tokens { ApiTokenHandling::Keep } else { ApiTokenHandling::Revoke };
     let founder = FirstNode::Restored { node: first_node.clone(), wrap, api_tokens };
     let at = env.clock.now();
@@ -140,7 +141,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         note(&format!("the history is restored, with {entries} entries"))?;
     }
     notices.into_iter().chain(raise_notice.as_deref()).try_for_each(note)?;
-    if !args.test {
+    if !args.test && !has_schedule {
         note(NEW_KEY_NOTICE)?;
     }
     note(&format!("start it with: {}", config.data.start_command()))?;
