@@ -7,7 +7,7 @@ mod outside;
 use super::safeguards::{Safeguard, protections};
 use super::webhook_paths;
 use crate::error::AppError;
-use crate::notify::alerts;
+use crate::notify::{alerts, promise};
 use crate::ports::Ports;
 use backups::BackupUpgrade;
 use kept_users::KeptUsers;
@@ -113,18 +113,17 @@ pub async fn finalise(
         response.revision = next.revision;
     }
     response.differences = diff_configs(config, &next);
-    let kept: Vec<_> = describe_choices(&next)
-        .into_iter()
-        .chain(allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users)))
-        .collect();
-    response.notes.extend(describe_gains(config, &next).chain(kept.clone()));
+    // What staff meet at their next sign-in comes first.
+    let kept = allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users));
+    response.notes.splice(..0, kept.chain(describe_choices(&next)).chain(describe_gains(config, &next)));
     response.protected_accounts = users.protected_names;
     if request.dry_run {
         response.notes.extend(blockers);
     } else {
-        let text =
-            format!("The upgrade is finalised, and has turned safeguards on.\n\n{}", kept.join("\n\n"));
-        alerts::report(ports, actor, &text, &format!("revision {}", response.revision)).await;
+        let text = format!("The upgrade is finalised.\n\n{}", response.notes.join("\n\n"));
+        // The raise is a command of the previous level, which carries no email.
+        let emails = alerts::prepare(ports, actor, &text, &format!("revision {}", response.revision)).await;
+        promise::queue(ports, actor, emails).await;
     }
     Ok(response)
 }
@@ -161,11 +160,11 @@ fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<It
 fn describe_choices(config: &RealmConfig) -> Option<String> {
     let off =
         Safeguard::ALL.into_iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config));
-    let names: Vec<_> = off.map(|safeguard| safeguard.name).collect();
+    let names: Vec<_> = off.map(|safeguard| format!("{} ({})", safeguard.title, safeguard.name)).collect();
     (!names.is_empty() && !config.policies.is_empty()).then(|| {
         format!(
-            "These safeguards stay off as this realm's choice, because they would stop somebody: {}. To review them, run passquorum config safeguards --apply.",
-            names.join(", ")
+            "These safeguards stay off as this realm's choice, because they would stop some resets: {}. To review them, run passquorum config safeguards --apply.",
+            names.join("; ")
         )
     })
 }

@@ -68,18 +68,11 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
 /// Unlocks self-service, and lets the suspended methods work again.
 pub(crate) async fn clear_objection(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
     let TaskSubmission { context, user, .. } = submission;
-    suspension::clear_objection(
-        &context.app.ports,
-        &context.staff.actor(),
-        user.subject,
-        &context.audit_note(user),
-    )
-    .await?;
-    // Only now the addresses that were suspended get it too.
     let variant = Some(EmailParameter::ObjectionCleared);
     let emails =
         submission.compose_emails("Helpdesk: clear objection", EmailTemplate::LockLifted, variant).await;
-    promise::queue(&context.app.ports, &context.staff.actor(), emails).await;
+    let (actor, note) = (context.staff.actor(), context.audit_note(user));
+    suspension::clear_objection(&context.app.ports, &actor, user.subject, &note, emails).await?;
     Ok(MessageKey("objection-cleared").into())
 }
 

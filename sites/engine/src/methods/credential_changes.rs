@@ -54,9 +54,10 @@ pub(super) async fn add<T: Serialize>(
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
     let owner = CredentialOwner { user, subject, policy, language: Some(claim.texts.language()) };
     let task = format!("Add method: {kind}");
-    let emails =
+    let mut emails =
         credential_emails::compose(ports, permit, &owner, id, kind, EmailTemplate::MethodAdded, &task)
             .await?;
+    emails.extend_from_slice(&permit.alerts);
     let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails: emails };
     match commit(ports, permit, claim.command_id("add", &[])?, update, &claim.note).await {
         Err(error) if error.code == ErrorCode::TooLarge => {

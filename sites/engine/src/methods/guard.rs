@@ -14,6 +14,7 @@ use crate::methods::{IdentityClaim, credentials, method_id};
 use crate::users::standing::{self, UserStanding};
 use decision::{GuardFacts, ShownProof};
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
@@ -31,6 +32,8 @@ pub struct ChangePermit {
     run: Option<SessionId>,
     /// The methods that allowed the change. An objection to its notice suspends them.
     pub(crate) methods: BTreeSet<MethodId>,
+    /// The alerts that commit with a new method.
+    pub(crate) alerts: Vec<SealedEmail>,
 }
 
 impl ChangePermit {
@@ -42,7 +45,7 @@ impl ChangePermit {
             | Actor::ApiToken(_)
             | Actor::Helpdesk(_)
             | Actor::Administrator(_) => {
-                Ok(Self { actor: actor.clone(), run: None, methods: BTreeSet::new() })
+                Ok(Self { actor: actor.clone(), run: None, methods: BTreeSet::new(), alerts: Vec::new() })
             }
             Actor::JoinToken(_) | Actor::Anonymous | Actor::User(_) => {
                 Err(AppError::new(ErrorCode::Forbidden))
@@ -51,8 +54,8 @@ impl ChangePermit {
     }
 
     /// The permit of a member of staff who is signing in, and has shown an administrator's passcode or has just set the realm up.
-    pub(crate) fn for_enrolment(subject: KeyedHash, run: SessionId) -> Self {
-        Self { actor: Actor::User(subject), run: Some(run), methods: BTreeSet::new() }
+    pub(crate) fn for_enrolment(subject: KeyedHash, run: SessionId, alerts: Vec<SealedEmail>) -> Self {
+        Self { actor: Actor::User(subject), run: Some(run), methods: BTreeSet::new(), alerts }
     }
 
     pub(crate) fn actor(&self) -> &Actor {
@@ -94,8 +97,12 @@ pub(crate) async fn check(
     proofs: RunProofs,
 ) -> Result<GuardDecision, AppError> {
     let facts = read_facts(claim, policy, standing, &proofs).await?;
-    let permit =
-        ChangePermit { actor: Actor::User(claim.subject), run: Some(proofs.run), methods: proofs.methods };
+    let permit = ChangePermit {
+        actor: Actor::User(claim.subject),
+        run: Some(proofs.run),
+        methods: proofs.methods,
+        alerts: Vec::new(),
+    };
     Ok(facts.demanded_factors().map_or(GuardDecision::Granted(permit), GuardDecision::NeedsConfirmation))
 }
 

@@ -2,10 +2,11 @@
 
 use crate::error::AppError;
 use crate::locale::MessageKey;
+use crate::notify::promise;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::{Action, TrustChange};
+use passquorum_domain::state::command::{Action, PromisedEmails, TrustChange};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 
@@ -18,13 +19,14 @@ pub(crate) async fn clear_objection(
     actor: &Actor,
     subject: KeyedHash,
     note: &str,
+    emails: PromisedEmails,
 ) -> Result<(), AppError> {
     let state = ports.current_state().await?;
     if !state.has_open_objection(subject, ports.now()) {
         return Err(AppError::new(ErrorCode::NotFound).with_message(MessageKey("objection-none")));
     }
     let action = Action::Trust(subject, Box::new(TrustChange::ClearObjection));
-    ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(note)?)).await.map(drop)
+    promise::commit(ports, actor, action, Some(ports.seal_detail(note)?), emails).await.map(drop)
 }
 
 /// Follows the replacement or removal of a part of the profile. After a failure it stays suspended until the objection is cleared.

@@ -3,7 +3,7 @@
 use crate::audit::audit_text::describe_actor;
 use crate::error::AppError;
 use crate::locale::email::render_security_alert;
-use crate::notify::{self, promise};
+use crate::notify;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::listing::{self, Freshness};
@@ -25,11 +25,6 @@ const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 pub async fn prepare(ports: &Ports, actor: &Actor, text: &str, note: &str) -> PromisedEmails {
     let Some(config) = ports.local_config() else { return PromisedEmails::default() };
     compose(ports, &config, &addresses(ports, &config).await, actor, text, note)
-}
-
-/// Reports a change that is no single command.
-pub(crate) async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
-    promise::queue(ports, actor, prepare(ports, actor, text, note).await).await;
 }
 
 /// The addresses from before and after a change.

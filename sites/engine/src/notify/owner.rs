@@ -28,13 +28,19 @@ pub(crate) fn notice_addresses(
     let subject = users::subject(ports, &record.user).ok();
     let suspended =
         subject.map(|subject| ports.consensus.local_state().suspended_methods(subject)).unwrap_or_default();
+    let addresses = all_addresses(ports, record, profile);
+    addresses.filter(|(method, _)| !suspended.contains(method)).map(|(_, address)| address).collect()
+}
+
+fn all_addresses(
+    ports: &Ports,
+    record: &UserRecord,
+    profile: Option<&StoredProfile>,
+) -> impl Iterator<Item = (MethodId, EmailAddress)> {
+    let subject = users::subject(ports, &record.user).ok();
     let private = subject.zip(profile).and_then(|(subject, profile)| find_address(ports, subject, profile));
     let addresses = [(MethodId::WorkAddress, email_address(record)), (MethodId::PrivateAddress, private)];
-    addresses
-        .into_iter()
-        .filter(|(method, _)| !suspended.contains(method))
-        .filter_map(|(_, address)| address)
-        .collect()
+    addresses.into_iter().filter_map(|(method, address)| Some((method, address?)))
 }
 
 /// Then `require_notification` does not stop the helpdesk or a passcode, or an impostor's password would stay in place.
@@ -46,6 +52,8 @@ pub(crate) fn has_suspended_address(state: &RealmState, subject: KeyedHash) -> b
 
 pub(crate) struct AccountOwner {
     pub(crate) addresses: Vec<EmailAddress>,
+    /// With the suspended ones.
+    pub(super) all_addresses: Vec<EmailAddress>,
     pub(crate) language: Option<Language>,
 }
 
@@ -63,14 +71,16 @@ impl AccountOwner {
             )
             .await
         };
-        let Ok(Ok((profile, language))) = timeout(LOOKUP_TIMEOUT, Box::pin(read)).await else {
+        let found = timeout(LOOKUP_TIMEOUT, Box::pin(read)).await.ok().and_then(Result::ok);
+        let (profile, language) = found.unwrap_or_else(|| {
             tracing::warn!(user = %record.user.guid, "a notice may miss a private address: the directory did not return the profile");
-            return Self {
-                addresses: notice_addresses(ports, record, Some(&StoredProfile::Empty)),
-                language: None,
-            };
-        };
-        Self { addresses: notice_addresses(ports, record, Some(&profile)), language }
+            (StoredProfile::Empty, None)
+        });
+        Self {
+            addresses: notice_addresses(ports, record, Some(&profile)),
+            all_addresses: all_addresses(ports, record, Some(&profile)).map(|(_, address)| address).collect(),
+            language,
+        }
     }
 
     /// The visitor may be an impostor, so a notice in their language has the owner's too.

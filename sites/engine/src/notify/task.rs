@@ -270,7 +270,9 @@ impl PreparedNotification {
         let mut emails = Vec::new();
         if notification.notices.user {
             let former = notification.former_address.as_ref().filter(|_| result.is_ok());
-            let addresses = owner.addresses.iter().filter(|to| Some(*to) != former);
+            let ends_suspension = notification.variant == Some(EmailParameter::ObjectionCleared);
+            let addresses = if ends_suspension { &owner.all_addresses } else { &owner.addresses };
+            let addresses = addresses.iter().filter(|to| Some(*to) != former);
             let template = self.user_template(ports, result);
             let recipients = addresses.filter_map(|to| Some((to, template?)));
             for (to, template) in

@@ -6,7 +6,6 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::guard::ChangePermit;
 use crate::methods::{credential_emails, suspension};
-use crate::notify::promise;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::directory::UserRef;
@@ -76,14 +75,13 @@ impl DisputedProfile {
         ))
     }
 
-    /// Tells the user that an administrator has removed these parts. Errors are only logged.
-    pub(crate) async fn report_removal(
+    /// The emails that say that an administrator has removed these parts. Errors are only logged.
+    pub(crate) async fn compose_removal(
         self,
         ports: &Ports,
-        actor: &Actor,
         user: &UserRef,
         subject: KeyedHash,
-    ) {
+    ) -> PromisedEmails {
         let mut emails = Vec::new();
         for (is_removed, method) in [
             (self.has_answers, MessageKey("methods-questions")),
@@ -98,7 +96,7 @@ impl DisputedProfile {
                 }
             }
         }
-        promise::queue(ports, actor, PromisedEmails { subject: Some(subject), emails }).await;
+        PromisedEmails { subject: Some(subject), emails }
     }
 
     /// Follows the removal.

@@ -27,7 +27,7 @@ use passquorum_domain::email::{EmailParameter, EmailTemplate};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
-use passquorum_domain::state::command::{GrantStep, PromisedEmails};
+use passquorum_domain::state::command::{Action, GrantStep, PromisedEmails};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
@@ -201,12 +201,13 @@ pub async fn remove(
         && let Some(removal) =
             disputed.prepare_removal(ports, ChangePermit::for_staff(actor)?, owner.user.clone()).await?
     {
+        let emails = disputed.compose_removal(ports, owner.user, subject).await;
         removal.await?;
         let note = format!("{name}: suspended methods removed");
         let event = AuditEvent::ProfileTaken(ProfileTask::Unregister);
-        ports.record_audit(actor.clone(), event, Some(subject), &note).await?;
+        let record = Action::Record { event, subject: Some(subject) };
+        notify::promise::commit(ports, actor, record, Some(ports.seal_detail(&note)?), emails).await?;
         disputed.end_suspension(ports, actor, subject).await;
-        disputed.report_removal(ports, actor, owner.user, subject).await;
         return Ok(UserMethods::new(name, &credentials, disputed.methods()));
     }
     Ok(UserMethods::new(name, &credentials, []))
@@ -225,19 +226,18 @@ pub async fn clear_objection(
             "This is your own account. Ask another administrator, or use passquorum user clear-objection.",
         ));
     }
-    let cleared = ports.consensus.local_state().suspended_methods(subject);
-    suspension::clear_objection(ports, actor, subject, &name).await?;
-    let state = ports.current_state().await?;
+    let state = ports.consensus.local_state();
+    let cleared = state.suspended_methods(subject);
+    let mut emails = PromisedEmails::default();
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
     if let Some(policy) = policy.or(config.policies.first()) {
         let (task, template) = ("Administrator: clear objection", EmailTemplate::LockLifted);
         let (record, user) = (&matches.first.record, state.party(subject));
         let variant = Some(EmailParameter::ObjectionCleared);
-        let emails =
-            notify::compose_helpdesk_emails(ports, policy, record, &user, task, template, variant).await;
-        notify::promise::queue(ports, actor, emails).await;
+        emails = notify::compose_helpdesk_emails(ports, policy, record, &user, task, template, variant).await;
     }
-    let credentials = credentials::list(ports, &state, subject);
+    suspension::clear_objection(ports, actor, subject, &name, emails).await?;
+    let credentials = credentials::list(ports, &*ports.current_state().await?, subject);
     Ok(UserMethods::new(name, &credentials, cleared))
 }
 

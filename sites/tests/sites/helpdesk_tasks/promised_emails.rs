@@ -22,13 +22,23 @@ enum Change {
     HelpdeskPasscode,
     AdministratorPasscode,
     LiftedLock,
+    ClearedObjection,
     Link,
     HarmfulSetting,
 }
 
-const CHANGES: [Change; 7] = {
+const CHANGES: [Change; 8] = {
     use Change::*;
-    [OwnReset, HelpdeskReset, HelpdeskPasscode, AdministratorPasscode, LiftedLock, Link, HarmfulSetting]
+    [
+        OwnReset,
+        HelpdeskReset,
+        HelpdeskPasscode,
+        AdministratorPasscode,
+        LiftedLock,
+        ClearedObjection,
+        Link,
+        HarmfulSetting,
+    ]
 };
 
 impl Change {
@@ -48,6 +58,11 @@ async fn realm_at(change: Change, level: FeatureLevel) -> World {
     enable_email(&world, NoticeRecipients::default());
     match change {
         Change::LiftedLock => lock_out(&world, "alice").await,
+        Change::ClearedObjection => {
+            by_method::edit_policy(&world, |policy| policy.safeguards.objection_link = true);
+            crate::password_policies::change(&world, "alice", "Impostors-Own-71").await;
+            objection::confirm(&world, &objection::links(&world)[0]).await;
+        }
         Change::Link => {
             world.directory.edit("alice", |user| user.profile = None);
             allow_links(&world);
@@ -94,6 +109,7 @@ async fn make(world: &World, change: Change, commits: usize) -> (bool, bool) {
             state.passcode(alice, now).is_some(),
             state.audit().any(|record| record.event == AuditEvent::LockLifted),
             state.config().unwrap().revision,
+            state.has_open_objection(alice, now),
         )
     };
     let before = facts();
@@ -110,6 +126,12 @@ async fn make(world: &World, change: Change, commits: usize) -> (bool, bool) {
         Change::AdministratorPasscode => {
             let name = LoginName::parse("alice").unwrap();
             drop(user_methods::assign_passcode(&ports, &Actor::Realm, &name, Span::hours(1), None).await);
+        }
+        Change::ClearedObjection => {
+            drop(
+                user_methods::clear_objection(&ports, &Actor::Realm, &LoginName::parse("alice").unwrap())
+                    .await,
+            );
         }
         Change::HarmfulSetting => {
             let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
@@ -141,10 +163,13 @@ async fn a_change_that_was_made_has_its_email() {
     for change in CHANGES {
         for commits in 0.. {
             let world = Box::pin(realm(change)).await;
+            let earlier = letters(&world);
             let (is_made, is_whole) = Box::pin(make(&world, change, commits)).await;
-            let emails = due_letters(&world, change.recipient());
+            let mut emails = due_letters(&world, change.recipient());
+            emails.retain(|email| !earlier.contains(email));
             let has_link = |email: &EmailMessage| email.text.contains("/not-me#");
-            let needs_link = !matches!(change, Change::LiftedLock | Change::HarmfulSetting);
+            let needs_link =
+                !matches!(change, Change::LiftedLock | Change::ClearedObjection | Change::HarmfulSetting);
             if emails.len() != usize::from(is_made) || (needs_link && !emails.iter().all(has_link)) {
                 failures.push(format!("{change:?} after {commits} commits: made {is_made}, {emails:?}"));
             }
@@ -161,8 +186,9 @@ async fn a_change_that_was_made_has_its_email() {
 async fn beside_the_previous_release_each_email_follows_its_change() {
     for change in CHANGES {
         let world = Box::pin(realm_at(change, FeatureLevel::FLOOR)).await;
+        let earlier = due_letters(&world, change.recipient()).len();
         assert!(Box::pin(make(&world, change, 100)).await.0, "{change:?}");
-        assert_eq!(due_letters(&world, change.recipient()).len(), 1, "{change:?}");
+        assert_eq!(due_letters(&world, change.recipient()).len(), earlier + 1, "{change:?}");
     }
 }
 

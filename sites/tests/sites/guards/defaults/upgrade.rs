@@ -15,7 +15,7 @@ use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{MembershipError, UpgradeAdmin, UpgradeStatus, Vault as _};
-use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::backups::{BackupChange, BackupSchedule};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::ApiScope;
@@ -97,9 +97,11 @@ async fn it_makes_one_revision_as_the_dry_run_shows_and_names_what_stays_off() {
     let done = json_of(&finalise(&world, json!({})).await);
     assert_eq!((&done["differences"], &done["notes"]), (&review["differences"], &review["notes"]));
     assert!(done["differences"].to_string().contains("second_factor_roles"), "{done}");
-    let left = "no-questions, change-needs-method, two-methods-outside, second-person.";
-    assert!(done["notes"].to_string().contains(left), "{done}");
-    assert_eq!((config(&world).revision, count_alerts(&world, left)), (before.revision.next(), 1));
+    assert_eq!(config(&world).revision, before.revision.next());
+    for left in ["(no-questions)", "(change-needs-method)", "(two-methods-outside)", "(second-person)."] {
+        assert!(done["notes"].to_string().contains(left), "{done}");
+        assert_eq!(count_alerts(&world, left), 1);
+    }
     assert_eq!(json_of(&finalise(&world, json!({})).await)["differences"], json!([]));
 }
 
@@ -127,6 +129,28 @@ async fn an_administrator_registers_with_the_password_once_inside_and_for_a_mont
     json_of(&finalise(&strict, json!({})).await);
     for world in [late, strict] {
         assert_eq!(second_step(&world, "10.1.2.3").await.1.heading(), PASSCODE_PAGE);
+    }
+}
+
+#[tokio::test]
+async fn a_registration_with_the_password_has_its_alert_after_whichever_commit_its_node_is_cut_off() {
+    for commits in 0.. {
+        let world = old_realm();
+        json_of(&finalise(&world, json!({})).await);
+        let (mut root, page) = second_step(&world, "10.1.2.3").await;
+        *world.consensus.commits_left.lock().unwrap() = Some(commits);
+        root.submit(FACTOR, &[("code", &code(&world, &TotpKey::parse(shown(&page)).unwrap(), 0))]).await;
+        let left = world.consensus.commits_left.lock().unwrap().take();
+        let is_added = world
+            .consensus
+            .state()
+            .audit()
+            .any(|record| matches!(record.event, AuditEvent::CredentialAdded(_)));
+        assert_eq!(count_alerts(&world, "with the password alone"), usize::from(is_added), "{commits}");
+        if left != Some(0) {
+            assert!(is_added);
+            break;
+        }
     }
 }
 

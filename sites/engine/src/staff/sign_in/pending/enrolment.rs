@@ -17,6 +17,7 @@ use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie, StaffSession};
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::grant::{GrantKind, Party};
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
@@ -122,10 +123,20 @@ impl SignInContext<'_> {
         Ok(users::standing::assess(&earlier, &matches).await?.standing.second_factors(&earlier).is_empty())
     }
 
+    async fn compose_allowance_alerts(&self, pending: &PendingSignIn) -> Vec<SealedEmail> {
+        let note = AuditNote::sign_in(&pending.name, self.visitor.origin());
+        let text = format!(
+            "{} has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.",
+            pending.name
+        );
+        alerts::prepare(&self.app.ports, &Actor::User(pending.subject), &text, &note).await.emails
+    }
+
     fn enrolment_dialogue<'c>(
         &self,
         config: &'c RealmConfig,
         pending: &PendingSignIn,
+        alerts: Vec<SealedEmail>,
     ) -> Result<Box<dyn MethodDialogue + 'c>, AppError> {
         let factor = pending.factor(config)?;
         let settings = &config.general.factors;
@@ -134,7 +145,7 @@ impl SignInContext<'_> {
         }
         let kind = credential_kind(&factor, settings)
             .filter(|_| self.registrable_factors(config, pending).contains(&factor));
-        self.registration_dialogue(config, pending, kind.ok_or_else(expired_error)?)
+        self.registration_dialogue(config, pending, kind.ok_or_else(expired_error)?, alerts)
     }
 
     fn registration_dialogue<'c>(
@@ -142,8 +153,9 @@ impl SignInContext<'_> {
         config: &'c RealmConfig,
         pending: &PendingSignIn,
         kind: CredentialKind,
+        alerts: Vec<SealedEmail>,
     ) -> Result<Box<dyn MethodDialogue + 'c>, AppError> {
-        let permit = ChangePermit::for_enrolment(pending.subject, pending.run_id(&self.app.ports)?);
+        let permit = ChangePermit::for_enrolment(pending.subject, pending.run_id(&self.app.ports)?, alerts);
         methods::registration_dialogue(kind, &config.general.factors, permit)
     }
 
@@ -157,7 +169,7 @@ impl SignInContext<'_> {
         let state = self.app.ports.current_state().await?;
         if !self.visitor.is_program() && !credentials::has_usable(&state, pending.subject, kind) {
             let claim = self.identity_claim(config, pending, &Factor::RecoveryCode)?;
-            let dialogue = self.registration_dialogue(config, pending, kind)?;
+            let dialogue = self.registration_dialogue(config, pending, kind, Vec::new())?;
             methods::submit(&*dialogue, &claim, &FormData::default()).await?;
         }
         self.has_new_codes(config, pending).await
@@ -180,7 +192,8 @@ impl SignInContext<'_> {
             return Ok(None);
         }
         let claim = self.identity_claim(&config, pending, &Factor::RecoveryCode)?;
-        let dialogue = self.registration_dialogue(&config, pending, CredentialKind::RecoveryCodes)?;
+        let dialogue =
+            self.registration_dialogue(&config, pending, CredentialKind::RecoveryCodes, Vec::new())?;
         dialogue.build_form(&claim).await.map(Some)
     }
 
@@ -222,7 +235,7 @@ impl SignInContext<'_> {
         }
         let factor = pending.factor(config)?;
         let form = self
-            .enrolment_dialogue(config, pending)?
+            .enrolment_dialogue(config, pending, Vec::new())?
             .build_form(&self.identity_claim(config, pending, &factor)?)
             .await?;
         let mut others = self.registrable_factors(config, pending);
@@ -259,18 +272,12 @@ impl SignInContext<'_> {
             return Err(expired_error());
         }
         let claim = self.identity_claim(config, &pending, &factor)?;
-        let outcome = methods::submit(&*self.enrolment_dialogue(config, &pending)?, &claim, form).await?;
+        let alerts = if uses_allowance { self.compose_allowance_alerts(&pending).await } else { Vec::new() };
+        let outcome =
+            methods::submit(&*self.enrolment_dialogue(config, &pending, alerts)?, &claim, form).await?;
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
             MethodOutcome::Done(credential) if pending.is_registering() => {
-                if uses_allowance {
-                    let note = AuditNote::sign_in(&pending.name, self.visitor.origin());
-                    let text = format!(
-                        "{} has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.",
-                        pending.name
-                    );
-                    alerts::report(&self.app.ports, &Actor::User(pending.subject), &text, &note).await;
-                }
                 let has_codes = Box::pin(self.add_recovery_codes(config, &pending)).await?;
                 let session = self.finish(&pending, &claim, factor, credential).await?;
                 if has_codes {
