@@ -159,7 +159,7 @@ impl Visit<'_> {
             self.post(&fields).await
         } else if self.shows(" name=\"password\"") && knows_password {
             self.enter("password", &current).await
-        } else if self.shows(" name=\"passcode\"") {
+        } else if self.shows(" name=\"passcode\"") && !self.has_field_for(Method::Token) {
             let Task::UsePasscode(passcode) = task else { return None };
             self.enter("passcode", passcode).await
         } else if let Some(method) = self.choose_method(task) {
