@@ -6,6 +6,7 @@
 use super::RealmState;
 use crate::config::RealmConfig;
 use crate::config::factors::{StaffRole, StaffSignIn};
+use crate::policy::helpdesk::HelpdeskTask;
 use crate::policy::recommended::PASSCODE_DELAY;
 use crate::policy::workflow::Factor;
 use crate::types::ids::{ApiTokenId, KeyedHash, PolicyId};
@@ -63,6 +64,11 @@ impl RealmConfig {
             policy.safeguards.outside_private_address = true;
             policy.safeguards.passcode_delay.get_or_insert(PASSCODE_DELAY);
             policy.verify_callers();
+            // Only operators who can hand the account over anyway.
+            let tasks = &mut policy.helpdesk.tasks;
+            if tasks.contains(&HelpdeskTask::AssignPasscode) || tasks.contains(&HelpdeskTask::ResetPassword) {
+                tasks.insert(HelpdeskTask::RemoveMethod);
+            }
         }
         next
     }

@@ -113,9 +113,10 @@ pub async fn finalise(
         response.revision = next.revision;
     }
     response.differences = diff_configs(config, &next);
-    // What staff meet at their next sign-in comes first.
+    // What needs an action comes first: an alert may be shortened.
     let kept = allowance.iter().flat_map(|allowance| describe_allowance(allowance, &next, &users));
-    response.notes.splice(..0, kept.chain(describe_choices(&next)).chain(describe_gains(config, &next)));
+    response.notes.splice(..0, kept.chain(describe_choices(&next)));
+    response.notes.extend(describe_gains(config, &next));
     response.protected_accounts = users.protected_names;
     if request.dry_run {
         response.notes.extend(blockers);

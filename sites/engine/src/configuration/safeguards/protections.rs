@@ -30,7 +30,7 @@ pub fn list(config: &RealmConfig) -> Vec<SafeguardStatus> {
         (
             "attempt-counting",
             "Protect sign-ins from guessing and lockout attacks",
-            "Administrators and operators have the same protection, and wrong passwords stop before the domain locks the account.",
+            "Wrong passwords and codes of administrators and operators are limited, and stop before the domain locks the account.",
             counts_attempts,
         ),
         (

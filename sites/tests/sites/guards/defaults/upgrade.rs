@@ -13,6 +13,7 @@ use crate::staff::sign_in;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{MembershipError, UpgradeAdmin, UpgradeStatus, Vault as _};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -98,6 +99,10 @@ async fn it_makes_one_revision_as_the_dry_run_shows_and_names_what_stays_off() {
     assert_eq!((&done["differences"], &done["notes"]), (&review["differences"], &review["notes"]));
     assert!(done["differences"].to_string().contains("second_factor_roles"), "{done}");
     assert_eq!(config(&world).revision, before.revision.next());
+    let may_remove = [&before, &config(&world)]
+        .map(|config| config.policies[0].helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod));
+    assert_eq!(may_remove, [false, true]);
+    assert_eq!(count_alerts(&world, "passquorum backup key export"), 1);
     for left in ["(no-questions)", "(change-needs-method)", "(two-methods-outside)", "(second-person)."] {
         assert!(done["notes"].to_string().contains(left), "{done}");
         assert_eq!(count_alerts(&world, left), 1);
