@@ -430,9 +430,9 @@ async fn the_helpdesk_removes_only_disputed_methods_and_clears() {
         .await;
         assert_eq!(world.consensus.state().credentials(subject(&world, "alice")).count(), remaining);
         act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "3"), &[]).await;
-        assert!(!find(&mut browser, "alice").await.html.contains("no suspect method remains"));
+        assert!(!find(&mut browser, "alice").await.html.contains("The report is cleared."));
         act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "4"), &[("objection", "clear")]).await;
-        assert!(find(&mut browser, "alice").await.html.contains("no suspect method remains"));
+        assert!(find(&mut browser, "alice").await.html.contains("The report is cleared."));
         assert!(!is_locked(&world).await);
     }
 }
