@@ -29,7 +29,7 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
 
     dmz.refuses("realm recover", "DMZ node");
     let recovered = remote.must("realm recover --yes-i-accept-data-loss --keep-recovery-codes");
-    for text in ["The last entry is 0 h", "access code: 0", "staff lose theirs"] {
+    for text in ["The last entry is 0 h", "staff lose theirs"] {
         assert!(recovered.err.contains(text), "{}", recovered.err);
     }
     let remote_process = remote.start().await;

@@ -52,7 +52,7 @@ async fn settings_that_leave_out_the_users_or_cannot_hold_their_profiles_are_ref
     for (options, cause) in [
         (["--base", "CN=Computers,DC=corp,DC=example,DC=test"], "no user of the policy"),
         (["--base", "OU=People,DC=corp,DC=example,DC=test"], "no administrator with the full role"),
-        (["--profile-attribute", "adminDescription"], "could no longer"),
+        (["--profile-attribute", "adminDescription"], "the service account cannot"),
         (["--profile-attribute", "coment"], "has no attribute coment"),
     ] {
         let refusal = set(&options).await.unwrap_err().to_string();

@@ -95,10 +95,10 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
         realm.passquorum(other, &command.split(' ').collect::<Vec<_>>()).await.unwrap();
     }
 
-    for filter in [["--user-filter", "(uid=hugo)"], ["--disabled-filter", "(uid=*)"]] {
+    for filter in [["--user-filter", "(uid=alice)"], ["--disabled-filter", "(uid=*)"]] {
         let command = [["connection", "set", "--domain", "LDAP"].as_slice(), &filter].concat();
         let refusal = realm.passquorum_with_input(other, &command, "\n").await.unwrap_err().to_string();
-        assert!(refusal.contains("no user of the policy"), "{refusal}");
+        assert!(refusal.contains("would admit no administrator"), "{refusal}");
     }
 
     realm.cluster.restart(leader).await.unwrap();

@@ -53,10 +53,14 @@ pub(super) fn print(state: &RealmState, codes: &RecoveryCodeHandling, now: Times
         }
         RecoveryCodeHandling::Void | RecoveryCodeHandling::VoidAfterTheft => all,
     };
-    eprint_line(&format!(
-        "Users who lose\n  a temporary access code: {}\n  a link for a first password: {}",
-        all.passcodes, all.first_password_links
-    ));
+    for (count, what) in [
+        (all.passcodes, "a temporary access code"),
+        (all.first_password_links, "a link for a first password"),
+    ] {
+        if count > 0 {
+            eprint_line(&format!("Users who lose {what}: {count}"));
+        }
+    }
     eprint_line(&describe_codes(state, codes, all));
     if let Some(notice) = epoch::describe_raise(state.level()) {
         eprint_line(&format!("warning: {notice}."));
@@ -68,7 +72,7 @@ fn describe_codes(state: &RealmState, codes: &RecoveryCodeHandling, all: UserLos
     let UserLosses { recovery_codes: count, only_recovery_codes: only, .. } = all;
     let void = |consequence: &str| {
         format!(
-            "  their recovery codes: {count} ({only} of them have no app, passkey or phone number)\n{consequence} Once the realm \
+            "Users who lose their recovery codes: {count} ({only} of them have no app, passkey or phone number)\n{consequence} Once the realm \
              runs, this lists the users without codes: passquorum report methods --no-recovery-codes"
         )
     };
@@ -112,12 +116,13 @@ pub(super) fn confirm_restore(
         "Users also lose security questions that were saved with a newer data key than the backup has, such as after an \
          earlier restore of this file. Once the realm runs, this lists them: passquorum user migrate-profiles --domain ALIAS --dry-run",
     );
-    eprint_line(&match (state.api_tokens().count(), args.keep_api_tokens) {
-        (count, true) => {
-            format!("{count} API tokens stay valid, even if they were revoked after the backup.")
-        }
-        (count, false) => format!("{count} API tokens are revoked."),
-    });
+    match (state.api_tokens().count(), args.keep_api_tokens) {
+        (0, _) => {}
+        (count, true) => eprint_line(&format!(
+            "{count} API tokens stay valid, even if they were revoked after the backup."
+        )),
+        (count, false) => eprint_line(&format!("{count} API tokens are revoked.")),
+    }
     eprint_line(if *codes == RecoveryCodeHandling::VoidAfterTheft {
         "This realm replaces the old one. A stolen CA signs no valid epoch mark, so stop the old nodes yourself."
     } else {

@@ -3,6 +3,7 @@
 //! Something that is only added, or whose predecessor fails too, is saved: its server may not exist yet.
 
 use super::directory_names::served_ous;
+use super::directory_trial::{FILTER_REMEDY, has_filter};
 use super::editing::{EditError, ValidatedEdit};
 use super::plan::{ConfigChangeResponse, PLAN_FRESHNESS};
 use super::service_checks::{self, CheckTarget, OutsideService};
@@ -10,7 +11,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::objects;
 use futures::FutureExt as _;
-use futures::future::{join, join_all};
+use futures::future::join_all;
 use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::config::{ConfigProblem, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -137,10 +138,9 @@ async fn describe_lost_rights(
     }
     let query =
         RightsQuery { user_containers, profile_size: config.profile_size(new.id), ..RightsQuery::default() };
-    let (before, after) =
-        join(find_missing_rights(ports, old, &query), find_missing_rights(ports, new, &query)).await;
-    let before = before?.ok()?;
-    let mut after = match after? {
+    // If the old settings fail, so may the new ones, and one more bind could lock the service account.
+    let before = find_missing_rights(ports, old, &query).await?.ok()?;
+    let mut after = match find_missing_rights(ports, new, &query).await? {
         Ok(missing) => missing,
         Err(error) => {
             let is_read_only = error.reason == DirectoryErrorKind::ReadOnly;
@@ -156,8 +156,9 @@ async fn describe_lost_rights(
         }
     });
     let lost = Vec::from_iter(after.iter().map(AccessRight::to_string).collect::<BTreeSet<_>>());
-    (!lost.is_empty())
-        .then(|| format!("{}: the service account could no longer: {}.", new.alias, lost.join("; ")))
+    (!lost.is_empty()).then(|| {
+        format!("{}: with these settings the service account cannot: {}.", new.alias, lost.join("; "))
+    })
 }
 
 /// Whether only profiles need this right.
@@ -191,9 +192,12 @@ async fn test_user_settings(ports: &Ports, edit: &ValidatedEdit) -> Vec<ConfigPr
             unknown => unknown,
         });
     }
-    if pairs.into_iter().any(|(old, new)| old.endpoint != new.endpoint) {
+    if let Some((_, new)) = pairs.into_iter().find(|(old, new)| old.endpoint != new.endpoint) {
         let stranded = edit.judge(ports, PLAN_FRESHNESS).await.stranded;
         messages.extend(stranded.iter().map(|who| format!("The connection would admit no {who}.")));
+        if !stranded.is_empty() && has_filter(new) {
+            messages.push(FILTER_REMEDY.to_owned());
+        }
     }
     messages.into_iter().map(|message| ConfigProblem { field: "connections".to_owned(), message }).collect()
 }
