@@ -50,7 +50,11 @@ async fn a_registration_rewrites_one_marker_and_a_new_leader_none() {
     let leader = world.leader(1).await;
     company.run(leader, &["policy", "users"]).await;
     world.reconfigure(leader, mirror).await;
-    let are_written = || async { Some(read_markers(world).await).filter(|markers| markers.len() == 32) };
+    // The first marker may be from a listing before the crowd.
+    let are_written = || async {
+        let markers = read_markers(world).await;
+        (markers.len() == 32 && markers.values().all(|(_, bytes)| *bytes > USERS / 2)).then_some(markers)
+    };
     let before = wait::until("the markers are written", 2 * LIMIT, are_written).await.unwrap();
     let sizes = || before.values().map(|(_, bytes)| *bytes);
     let (least, most, total) = (sizes().min().unwrap(), sizes().max().unwrap(), sizes().sum::<usize>());
