@@ -50,7 +50,10 @@ async fn a_restored_history_continues_and_reaches_a_new_node() {
         "backup restore {root}/file --replace --key {root}/key {}",
         new_node_flags(root, "first", &site)
     ));
-    assert!(restored.out.contains("new data key") && restored.err.contains("--dry-run"), "{restored:?}");
+    assert!(
+        !restored.out.contains("take a new backup") && restored.err.contains("--dry-run"),
+        "{restored:?}"
+    );
     assert!(folder.path().join("first/history/history.sqlite").is_file());
     let _first = start(root, "first").await;
     let token = succeed(&format!("token create --role site-learner --dir {root}/first")).out;
