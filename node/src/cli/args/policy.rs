@@ -11,7 +11,7 @@ pub enum PolicyCommand {
     List(OutputArgs),
     /// Show the settings of one policy.
     Show(ObjectArgs),
-    /// Add a policy. Without --preset it has security questions.
+    /// Add a policy.
     Add(PolicyArgs),
     /// Count the users that each policy serves, and those of them who have registered.
     Users(UsersArgs),

@@ -41,7 +41,7 @@ pub(super) fn print(state: &RealmState, codes: &RecoveryCodeHandling, now: Times
     };
     eprint_line(&format!(
         "The last entry is {days}{} h {} min {} s old ({}). All later changes are lost: an app, passkey or phone number \
-         that was added since is gone, and one that was removed since works again.",
+         that was added since is gone, and one that was removed or suspended since works again.",
         seconds / 3600 % 24,
         seconds / 60 % 60,
         seconds % 60,

@@ -12,6 +12,7 @@ use crate::ports::Ports;
 use backups::BackupUpgrade;
 use kept_users::KeptUsers;
 use passquorum_domain::config::{ObjectDifference, RealmConfig, diff_configs};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::allowance::RealmAllowance;
@@ -151,10 +152,18 @@ fn describe_gains(before: &RealmConfig, after: &RealmConfig) -> impl Iterator<It
     // The allowance says how staff get their second factor.
     let gained = gained.filter(|safeguard| safeguard.name != "staff-second-factor");
     let protections = protections::list(before).into_iter().filter(|status| !status.on);
+    let removers = |config: &RealmConfig| {
+        config
+            .policies
+            .iter()
+            .filter(|policy| policy.helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod))
+            .count()
+    };
     gained
-        .map(|safeguard| (safeguard.title.to_owned(), safeguard.effect.to_owned()))
-        .chain(protections.map(|status| (status.title, status.effect)))
-        .map(|(title, effect)| format!("Turns on: {title}. {effect}"))
+        .map(|safeguard| safeguard.title.to_owned())
+        .chain(protections.map(|status| status.title))
+        .chain((removers(before) < removers(after)).then(|| "Operators may remove a method".to_owned()))
+        .map(|title| format!("Turns on: {title}."))
         .chain([ALWAYS_NOTE.to_owned()])
 }
 

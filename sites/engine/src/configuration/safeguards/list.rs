@@ -100,7 +100,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 15] = [
     Safeguard {
         name: "verify-callers",
         title: "Verify callers with their own methods",
-        effect: "Operators must verify each caller, and can give them a number to enter on the Self-Service site. “Off” removes only that number.",
+        effect: "Operators must verify each caller, and can give them a number to enter on the Self-Service site. If you turn this off, operators must still verify callers, but cannot use such a number.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.verify_callers()),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.verify_by_number = false),

@@ -102,10 +102,11 @@ async fn it_makes_one_revision_as_the_dry_run_shows_and_names_what_stays_off() {
     let may_remove = [&before, &config(&world)]
         .map(|config| config.policies[0].helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod));
     assert_eq!(may_remove, [false, true]);
-    assert_eq!(count_alerts(&world, "passquorum backup key export"), 1);
+    for note in done["notes"].as_array().unwrap() {
+        assert_eq!(count_alerts(&world, note.as_str().unwrap()), 1, "{note}");
+    }
     for left in ["(no-questions)", "(change-needs-method)", "(two-methods-outside)", "(second-person)."] {
         assert!(done["notes"].to_string().contains(left), "{done}");
-        assert_eq!(count_alerts(&world, left), 1);
     }
     assert_eq!(json_of(&finalise(&world, json!({})).await)["differences"], json!([]));
 }
