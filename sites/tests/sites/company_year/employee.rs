@@ -106,7 +106,9 @@ impl Employee {
             + usize::from(!self.recovery_codes.is_empty())
             + usize::from(offers_email_codes && self.is_in_finance && self.has_mailbox);
         let needed_inside = if self.is_in_finance { 2 } else { 1 };
-        usize::from(methods < needed_inside) + usize::from(methods < 2)
+        // The address counts only as the method that is added outside.
+        let needed_outside = if self.has_private_address { needed_inside } else { 2 };
+        usize::from(methods < needed_inside) + usize::from(methods < needed_outside)
     }
 
     pub(super) fn update_need(&mut self, today: u64, offers_email_codes: bool) {
