@@ -173,7 +173,7 @@ fn describe_choices(config: &RealmConfig) -> Option<String> {
     let names: Vec<_> = off.map(|safeguard| format!("{} ({})", safeguard.title, safeguard.name)).collect();
     (!names.is_empty() && !config.policies.is_empty()).then(|| {
         format!(
-            "These safeguards stay off as this realm's choice, because they would stop some resets: {}. To review them, run passquorum config safeguards --apply.",
+            "These safeguards stay off as this realm's choice, because they would stop some users: {}. To review them, run passquorum config safeguards --apply.",
             names.join("; ")
         )
     })
