@@ -197,6 +197,20 @@ pub fn answers_files(data: &[u8]) {
     commands::fuzzing::answers_files(data);
 }
 
+/// Contacts of many people.
+pub fn contact_files(data: &[u8]) {
+    let Ok(file) = passquorum_sites_engine::contacts::file::ContactFile::parse(data) else { return };
+    let mut lines: Vec<_> = file
+        .rows
+        .iter()
+        .filter_map(|row| row.line)
+        .chain(file.problems.iter().map(|problem| problem.line))
+        .collect();
+    lines.sort_unstable();
+    lines.dedup();
+    assert_eq!(lines.len(), file.rows.len() + file.problems.len(), "each row is taken or reported once");
+}
+
 /// Parses a text of workflows as if a trusted realm had sent it, and as if such a realm had signed it.
 pub fn bundles(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
@@ -341,6 +355,11 @@ mod tests {
     #[test]
     fn every_input_of_answers_files_passes() {
         replay("answers_files", answers_files, Vec::new());
+    }
+
+    #[test]
+    fn every_input_of_contact_files_passes() {
+        replay("contact_files", contact_files, Vec::new());
     }
 
     #[test]

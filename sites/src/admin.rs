@@ -10,6 +10,7 @@ mod audit;
 mod breach;
 pub(crate) mod bundles;
 pub mod cluster;
+pub(crate) mod contacts;
 mod context;
 mod dashboard;
 pub mod designer;
@@ -147,6 +148,10 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post(users::PAGE_PATH, || routing::post(users::find_user))
         .require_permission(Permission::ViewSettings)
         .harmless(),
+    StaffRoute::get(contacts::PAGE_PATH, || routing::get(contacts::show_form))
+        .require_permission(Permission::Administer),
+    StaffRoute::post(contacts::PAGE_PATH, || routing::post(contacts::submit_form))
+        .require_permission(Permission::Administer),
     StaffRoute::get(personal_data::PAGE_PATH, || routing::get(personal_data::show_form))
         .require_permission(Permission::Administer),
     StaffRoute::post(personal_data::PAGE_PATH, || routing::post(personal_data::submit_form))

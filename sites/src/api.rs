@@ -13,6 +13,7 @@ mod clear_password;
 mod config;
 mod connected_systems;
 mod connection;
+mod contacts;
 mod directory;
 pub mod dmz;
 mod drills;

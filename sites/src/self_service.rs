@@ -7,12 +7,12 @@
 //! The pages are the same on every node. The port [`SelfService`] carries out their requests: by the engine on a node with the realm
 //! key, or else by a voter.
 
-mod approval;
 mod call;
 mod first_password;
 mod home;
 mod identify;
 mod leave;
+mod manager_task;
 mod objection;
 mod openid_callback;
 pub(crate) mod preview;
@@ -24,23 +24,23 @@ use crate::extract::entry_point::EntryPoint;
 use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
 use crate::routing::{get, post};
-use axum::Router;
 use axum::extract::State;
 use axum::middleware::from_fn_with_state;
 use axum::response::Redirect;
 use axum::response::Response;
+use axum::{Extension, Router};
 use http::header;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_offline::record;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::approvals::MANAGER_PATH;
+
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::first_password::LINK_PATH;
 use passquorum_sites_engine::locale::Locale;
 use passquorum_sites_engine::methods::openid::RETURN_PATH;
 use passquorum_sites_engine::notify::objection_link::OBJECTION_PATH;
 use passquorum_sites_engine::self_service::tasks::{
-    LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask, TASK_SLUGS,
+    LANGUAGE_FIELD, ManagerTask, PAGE_LANGUAGE_FIELD, RequestedTask, TASK_SLUGS,
 };
 use passquorum_sites_engine::self_service::{CurrentStep, SearchOutcome, SelfService, SubmitResponse};
 use passquorum_sites_engine::visitor::FormData;
@@ -63,9 +63,14 @@ struct SiteContext {
 
 pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let context_for = |entry_point| SiteContext { app: app.clone(), port: Arc::clone(&port), entry_point };
-    let links = Router::new()
+    let manager_tasks = ManagerTask::ALL.into_iter().fold(Router::new(), |router, task| {
+        router.route(
+            &task.path(),
+            get(manager_task::show_form).merge(post(manager_task::submit_form)).layer(Extension(task)),
+        )
+    });
+    let links = manager_tasks
         .route(LINK_PATH, get(first_password::show_page).merge(post(first_password::submit_code)))
-        .route(MANAGER_PATH, get(approval::show_form).merge(post(approval::submit_form)))
         .route(OBJECTION_PATH, get(objection::show_page).merge(post(objection::submit_form)))
         .route(&format!("{OBJECTION_PATH}%{{code}}"), get(objection::redirect_encoded_link))
         .route(record::PAGE_PATH, get(identify::redirect_to_offline_reset))

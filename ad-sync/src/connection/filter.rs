@@ -72,6 +72,7 @@ pub(crate) fn user_search(schema: &LdapSchema, query: &PersonQuery) -> String {
         PersonQuery::Email(address) => {
             users_where_selective(schema, &[format!("(mail={})", escape(address))])
         }
+        PersonQuery::Reports(manager) => users_where_selective(schema, &[equal("manager", manager.as_str())]),
         PersonQuery::Names(words) => {
             users_where_selective(schema, &word_filters(words, &["givenName", "sn", "displayName"], ""))
         }

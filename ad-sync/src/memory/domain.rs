@@ -136,6 +136,11 @@ impl<P: StoredPassword> MemoryDomain<P> {
         value.map(String::as_str)
     }
 
+    /// Here the attribute holds an account name.
+    pub(super) fn manager(&self, user: &MemoryUser<P>) -> Option<&MemoryUser<P>> {
+        self.user_named(self.attribute(user, "manager")?)
+    }
+
     fn has_value(&self, user: &MemoryUser<P>, attribute: &str, value: &str) -> bool {
         self.attribute(user, attribute).is_some_and(|stored| stored.to_lowercase() == value.to_lowercase())
     }

@@ -50,7 +50,12 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         let kind =
             if matches!(query, PersonQuery::Substrings { .. }) { ReadKind::Scan } else { ReadKind::Plain };
         self.read("search users", kind, move |domain, now| {
-            let found = domain.users.iter().filter(|user| query.matches(|name| domain.attribute(user, name)));
+            let found = domain.users.iter().filter(|user| {
+                query.matches(|name| match name {
+                    "manager" => domain.manager(user).map(|manager| manager.record.dn.as_str()),
+                    _ => domain.attribute(user, name),
+                })
+            });
             let candidates = found.take(limit as usize).map(|user| UserCandidate {
                 record: user.to_record(&domain.policy, now),
                 attribute_values: attributes
@@ -67,9 +72,7 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
     async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
         let guid = user.guid;
         self.read("read user", ReadKind::Plain, move |domain, now| {
-            let manager =
-                domain.attribute(domain.user(guid)?, "manager").and_then(|name| domain.user_named(name));
-            Ok(manager.map(|manager| manager.to_record(&domain.policy, now)))
+            Ok(domain.manager(domain.user(guid)?).map(|manager| manager.to_record(&domain.policy, now)))
         })
         .await
     }

@@ -85,7 +85,7 @@ pub use sealed_file::{OpenArgs, SealArgs};
 pub use spe::DiagnoseArgs;
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::{FinaliseArgs, UpgradeCommand};
-pub use user::UserCommand;
+pub use user::{ImportContactsArgs, UserCommand};
 pub use webhooks::WebhooksCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 

@@ -7,6 +7,7 @@ mod config;
 mod confirm;
 mod connected_systems;
 mod connection;
+mod contacts;
 mod demo;
 mod directory;
 mod doctor;

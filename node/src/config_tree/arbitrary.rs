@@ -326,6 +326,8 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                         send_passcodes: true,
                         passcode_delay: Some(Span::minutes(15)),
                         allow_smart_card_passwords: true,
+                        vouching: true,
+                        deputies: policy.helpdesk.groups.clone(),
                         ..policy.safeguards.clone()
                     };
                     policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);

@@ -148,6 +148,7 @@ pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
         ("helpdesk.denied.connection", ValueNotation::Alias),
         ("methods.privileged.groups", ValueNotation::OmitEmpty),
         ("methods.privileged.groups.connection", ValueNotation::Alias),
+        ("safeguards.deputies.connection", ValueNotation::Alias),
         ("safeguards.protected_groups.connection", ValueNotation::Alias),
         ("enforcement.registration.except.connection", ValueNotation::Alias),
         ("enforcement.password_expiry.except.connection", ValueNotation::Alias),

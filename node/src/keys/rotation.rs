@@ -22,6 +22,7 @@ use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::realm_keys::SealedValue;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, RealmId, RequestId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use std::sync::Arc;
@@ -220,7 +221,7 @@ impl KeyRotation {
             }
             RotationStep::Reseal(value, sealing) => self.reseal(&value, sealing).await,
             RotationStep::ResealCredentials(stale, sealing) => {
-                *cursor = stale.last().map_or(*cursor, |(subject, _)| *subject);
+                *cursor = stale.last().map_or(*cursor, |(subject, ..)| *subject);
                 self.reseal_credentials(&stale, sealing).await
             }
         }
@@ -241,18 +242,18 @@ impl KeyRotation {
 
     async fn reseal_credentials(
         &self,
-        stale: &[(KeyedHash, &Credential)],
+        stale: &[(KeyedHash, CredentialId, &Sealed)],
         sealing: u32,
     ) -> Result<bool, RotationStepError> {
         let mut resealed = Vec::new();
-        for &(subject, Credential { id, content, .. }) in stale {
-            let context = Credential::context(subject, *id);
+        for &(subject, id, content) in stale {
+            let context = Credential::context(subject, id);
             let content =
                 self.reencrypt(&SealedValue { purpose: KeyPurpose::Credential, context, sealed: content })?;
             if content.generation() != Some(sealing) {
                 return Ok(false);
             }
-            resealed.push(ResealedCredential { subject, id: *id, content });
+            resealed.push(ResealedCredential { subject, id, content });
         }
         self.commit(Actor::Realm, Action::ResealCredentials(resealed)).await.map(|()| true)
     }
@@ -270,8 +271,8 @@ enum RotationStep<'a> {
     Rotate,
     /// A value is encrypted with an older key than the current one.
     Reseal(SealedValue<'a>, u32),
-    /// So are these credentials.
-    ResealCredentials(Vec<(KeyedHash, &'a Credential)>, u32),
+    /// So are these credentials and contacts.
+    ResealCredentials(Vec<(KeyedHash, CredentialId, &'a Sealed)>, u32),
 }
 
 fn next_step(state: &RealmState, cursor: KeyedHash) -> RotationStep<'_> {

@@ -44,6 +44,7 @@ mod sharing;
 mod undo;
 mod validation_error;
 mod validator;
+mod vouching;
 mod webhooks;
 mod workflow_bundle;
 pub mod written;

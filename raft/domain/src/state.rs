@@ -16,6 +16,7 @@ mod cell_formats;
 pub mod claimed_staff;
 pub mod command;
 pub mod config_history;
+pub mod contact;
 pub mod controllers;
 pub mod daily_task;
 mod declaration;
@@ -38,6 +39,7 @@ pub mod recovered_codes;
 mod table;
 pub mod ticket;
 pub mod token;
+pub mod vouching;
 pub mod webhook;
 
 pub use cell::{CellKey, CellMismatchError, StateCell};
@@ -236,7 +238,7 @@ tables! {
         /// By the user whom the tasks are for.
         approvals: Approval(user: KeyedHash) => approval::Approval,
             cell!(Approval), [When(approval::Approval::is_obsolete)], Void;
-        /// Until when each user whose account the helpdesk has changed approves nothing.
+        /// Until when each user whom the helpdesk or a voucher has helped can neither approve nor vouch.
         approver_cooldowns: ApproverCooldown(user: KeyedHash) => Timestamp,
             cell!(ApproverCooldown), [When(|end, at| at >= *end)], Keep;
         objections: Objection(user: KeyedHash) => ObjectionRecord,
@@ -251,6 +253,10 @@ tables! {
             cell!(TypedNames), [When(|typed, at| at >= typed.until)], Keep;
         recent_events: RecentEvents(user: Option<KeyedHash>, kind: recent_events::EventKind) => recent_events::RecentEvents,
             cell!(RecentEvents), [When(|events, at| at >= events.until)], Keep;
+        contact_objections: ContactObjection(user: KeyedHash) => contact::ContactObjection,
+            cell!(ContactObjection), [When(contact::ContactObjection::is_expired), WithUser(|user| *user)], Keep;
+        vouchers: Voucher(voucher: KeyedHash) => vouching::VoucherRecord,
+            cell!(Voucher), [When(vouching::VoucherRecord::is_expired), WithUser(|voucher| *voucher)], Keep;
     }
 
     // In a large realm these are nearly all of the state, so work on the whole state neither sorts nor copies them. Their encoded keys
@@ -276,5 +282,8 @@ tables! {
         /// A row ends with its user's recovery codes at the latest.
         recovered_codes: RecoveredCodes(user: KeyedHash) => recovered_codes::CodeStatus,
             cell!(RecoveredCodes), [When(|status, at| status.is_expired(at))], Rewrite;
+        contacts: Contact(user: KeyedHash) => Arc<contact::RecordedContact>,
+            cell!(Contact), [WithUser(|user| *user)], Keep,
+            index contact_index: indexes::ContactIndex;
     }
 }

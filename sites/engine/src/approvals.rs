@@ -2,17 +2,17 @@
 
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
-use crate::locale::text::{TASK_NOT_OFFERED, task_label};
+use crate::locale::text::task_label;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::methods::calls;
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
 use passquorum_domain::authentication::grant::{Basis, GrantKind, Sponsor};
 use passquorum_domain::authentication::objection::Objection;
-use passquorum_domain::config::RealmConfig;
+
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::policy::safeguards::ApproverKind;
+
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::approval::{Approval, ApprovalChange};
 use passquorum_domain::state::audit::Actor;
@@ -23,11 +23,6 @@ use passquorum_domain::types::ids::{ApprovalId, PolicyId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
-
-/// Where a manager decides. The address holds no secret and names no request.
-pub const MANAGER_PATH: &str = "/self-service/start/approve";
-/// The name of that task in the API, and the field that starts its run.
-pub const MANAGER_TASK: &str = "approve";
 
 /// The part of a request that nodes without keys cannot read.
 #[derive(Serialize, Deserialize)]
@@ -202,12 +197,4 @@ pub(crate) fn open_requests(state: &RealmState, now: Timestamp) -> Vec<&Approval
 
 pub(crate) fn not_open() -> AppError {
     AppError::new(ErrorCode::NotFound).with_message(MessageKey("approval-not-open"))
-}
-
-/// Fails unless some policy lets managers approve.
-pub fn ensure_managers_approve(config: &RealmConfig) -> Result<(), AppError> {
-    if config.policies.iter().any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Manager)) {
-        return Ok(());
-    }
-    Err(AppError::new(ErrorCode::NotFound).with_message(TASK_NOT_OFFERED))
 }

@@ -21,15 +21,17 @@ mod token_creators;
 
 pub use leaver_list::{LeaverList, ListedLeaver, confirm_leavers, list_leavers};
 pub use overview::{PolicyView, RunView, TaskOverview, request_run};
+use passquorum_factors::oauth::AccessTokenCache;
 pub use report_reminders::{ReminderOptions, ReminderRefusal, remind_users, reminder_task};
 
+use crate::contacts::messages;
 use crate::error::AppError;
 use crate::offline::management;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use crate::users::id_owners;
 use crate::users::listing::Job;
-use futures::future::{join_all, join5};
+use futures::future::join_all;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::ports::{LeaderRead, LeaderReads, Leadership};
 use passquorum_domain::state::audit::Actor;
@@ -73,6 +75,7 @@ pub struct DailyTasks {
     pub time_slice: Duration,
     /// The list of each unfinished run of invitations, with its number. A census costs too much to repeat for each time slice.
     invitation_lists: Mutex<BTreeMap<ConnectionId, (u64, Arc<CandidateList>)>>,
+    provider_tokens: AccessTokenCache,
 }
 
 impl DailyTasks {
@@ -83,6 +86,7 @@ impl DailyTasks {
             reads,
             time_slice: Duration::from_secs(60),
             invitation_lists: Mutex::default(),
+            provider_tokens: AccessTokenCache::default(),
         }
     }
 
@@ -110,7 +114,12 @@ impl DailyTasks {
                 sleep(if self.record_id_owners().await { TASK_INTERVAL } else { OWNERS_RETRY_DELAY }).await;
             }
         };
-        join5(missing_key, bulk, id_owners, task_loop(true), task_loop(false)).await;
+        let contacts = async {
+            loop {
+                sleep(if self.notify_of_contacts().await { BULK_STEP_DELAY } else { TASK_INTERVAL }).await;
+            }
+        };
+        futures::join!(missing_key, bulk, id_owners, contacts, task_loop(true), task_loop(false));
     }
 
     fn is_leader_in(&self, term: u64) -> bool {
@@ -120,7 +129,18 @@ impl DailyTasks {
     /// Continues each due task for the time of one spell.
     pub async fn tick(&self) {
         self.create_missing_key().await;
+        while self.notify_of_contacts().await {}
         self.advance_due_tasks(|_| true).await;
+    }
+
+    /// Returns whether more users can be told at once.
+    async fn notify_of_contacts(&self) -> bool {
+        let log = |error: &AppError| tracing::warn!(failure = %error, "cannot tell users of their new contacts; trying again");
+        self.is_leader()
+            && Box::pin(messages::send_notices(&self.ports, &self.provider_tokens))
+                .await
+                .inspect_err(log)
+                .unwrap_or(false)
     }
 
     /// Takes one step of a bulk task, and returns whether there was one.
@@ -300,7 +320,6 @@ impl LeaderRun<'_> {
 
     /// Continues from the place of the run until all due users are handled or the spell is over.
     async fn send_reminders(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
-        let ports = &self.tasks.ports;
         let list = self.list_candidates(connection, run).await?;
         let too_new = list.too_new;
         if too_new > 0 && run.too_new.is_none() {
@@ -310,7 +329,7 @@ impl LeaderRun<'_> {
         let remaining =
             (done..list.candidates.len()).filter_map(move |index: usize| list.candidates.get(index).copied());
         let outcomes = remaining.map(|work: UserWork| async move {
-            let outcome = reminders::check_user(ports, self.task, connection, run, work).await;
+            let outcome = reminders::check_user(self.tasks, self.task, connection, run, work).await;
             (work.subject(), outcome)
         });
         let mut outcomes = stream::iter(outcomes).buffered(CONCURRENT_USERS);

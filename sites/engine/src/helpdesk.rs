@@ -14,6 +14,7 @@ pub mod api;
 mod approval_request;
 pub mod approval_review;
 pub mod approval_status;
+mod call_cause;
 mod call_status;
 pub mod caller;
 pub mod caller_dialogue;

@@ -33,6 +33,7 @@ mod recovery_codes;
 pub(crate) mod revocation;
 pub(crate) mod staff_passcode;
 pub(crate) mod suspension;
+pub(crate) mod vouchers;
 
 pub use claim::{DialogueState, FactorOwner, IdentityClaim};
 pub(crate) use provider::{TextMessage, send_text};

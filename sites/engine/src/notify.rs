@@ -12,8 +12,8 @@ mod task;
 
 pub use language::preferred_language;
 pub(crate) use owner::{AccountOwner, has_suspended_address, notice_addresses};
-pub(crate) use task::compose_helpdesk_emails;
 pub use task::{NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable};
+pub(crate) use task::{compose_helpdesk_emails, compose_vouching_emails};
 
 use crate::error::AppError;
 use crate::locale::email::{add_task_link, render_email};
@@ -74,13 +74,14 @@ pub struct ReminderText {
     pub variant: Option<EmailParameter>,
 }
 
-/// Writes and seals an invitation or reminder with this id.
+/// Writes and seals an invitation or reminder with this id. `site` replaces the node's URL.
 pub fn compose_reminder(
     ports: &Ports,
     settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
     id: EmailId,
     ReminderText { template, expires, variant }: ReminderText,
+    site: Option<&str>,
 ) -> Result<Sealed, AppError> {
     let EmailRecipient { record, policy, address, language } = recipient;
     let time = if template == EmailTemplate::PasswordExpiry {
@@ -91,6 +92,7 @@ pub fn compose_reminder(
     let values =
         expires.into_iter().fold(user_parameters(ports, record, ""), |values, at| values.with_time(time, at));
     let values = variant.into_iter().fold(values, |values, variant| values.with(variant, ""));
+    let values = site.into_iter().fold(values, |values, site| values.with(EmailParameter::Site, site));
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
     let values = add_task_link(values, template, config.policy(policy));
     let draft = EmailDraft { template, policy: Some(policy), language, values: &values };

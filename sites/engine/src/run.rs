@@ -10,6 +10,7 @@
 
 mod ability;
 mod account;
+pub(crate) mod added_proof;
 pub(crate) mod after_link;
 pub(crate) mod after_passcode;
 mod attempt;
@@ -19,6 +20,7 @@ mod delivery;
 mod earlier_changes;
 mod ending;
 mod location;
+mod method_age;
 mod method_changes;
 mod notification;
 mod plan;
@@ -152,6 +154,10 @@ impl RunConfig {
         if progress.must_update_questions {
             activities = update::insert_profile_step(activities);
         }
+        if let Some((index, proof)) = progress.added_proof.filter(|(index, _)| *index <= activities.len()) {
+            let policy = config.policy(progress.policy).ok_or_else(task_changed_error)?;
+            activities.insert(index, proof.to_activity(&config, policy, app.ports.now()));
+        }
         let subject = progress.subject.hash();
         let now = app.ports.now();
         let counter = state.counter(AttemptTarget::User(subject));
@@ -244,6 +250,7 @@ impl RunConfig {
                 first_step_from(&self.activities, passcode_index.map_or(0, |index| index.saturating_add(1)));
             // After a new proof it is checked again whether the user must choose new questions.
             progress.must_update_questions &= passcode_index.is_some();
+            progress.added_proof = progress.added_proof.filter(|_| passcode_index.is_some());
         }
         progress
     }
@@ -288,7 +295,7 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
     let location = if progress.has_outside_rules { Location::Outside } else { Location::Inside };
     if let Some(purpose) = progress.consent {
         return Some((
-            consent::plan_steps(config, &policy.at_location(location), purpose, app.ports.now())?,
+            consent::plan_steps(config, policy, location, purpose, app.ports.now())?,
             Translations::default(),
             None,
         ));
@@ -403,7 +410,9 @@ impl<'a> RunContext<'a> {
 
     /// Whether the visitor has passed no method so far, not even one of several that a step needs.
     pub fn is_anonymous(&self) -> bool {
-        !self.is_authenticated() && self.progress.activity_state.passed_methods == 0
+        !self.is_authenticated()
+            && self.progress.activity_state.passed_methods == 0
+            && self.progress.held_code().is_none()
     }
 
     /// Whether the visitor reads our pages, and not those of a program.

@@ -22,6 +22,7 @@ pub mod step_json;
 mod steps;
 mod systems;
 pub mod tasks;
+mod vouching;
 pub mod wire;
 
 use crate::activity::CaptchaView;
@@ -54,8 +55,9 @@ pub trait SelfService: Send + Sync {
     /// Searches for the visitor's own account by name.
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError>;
 
-    /// Confirms "This was not me". The form has the link from the notice. Returns whether the objection set no lock.
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError>;
+    /// Confirms "This was not me". The form has the link from the notice.
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData)
+    -> Result<ObjectionOutcome, AppError>;
 
     /// The present step of a run.
     async fn show_step(
@@ -75,6 +77,13 @@ pub trait SelfService: Send + Sync {
 
     /// Ends a run for every copy of its cookie.
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError>;
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ObjectionOutcome {
+    Locked,
+    OnlyAlerted,
+    ContactSuspended,
 }
 
 /// What the visitor gets for a submitted step.
@@ -178,6 +187,7 @@ pub enum SelfServiceResponse {
     },
     /// The objection set no lock.
     OnlyAlerted,
+    ContactSuspended,
 }
 
 #[derive(Serialize, Deserialize)]

@@ -16,6 +16,7 @@ pub(crate) mod missing_groups;
 mod namesakes;
 pub mod objects;
 pub(crate) mod other_domains;
+pub(crate) mod own_domains;
 pub(crate) mod private_address;
 pub(crate) mod read_back;
 pub mod roles;

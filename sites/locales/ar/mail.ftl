@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = حصل زميل على رمز وصول مؤقت لك
+passcode-vouched =
+    مرحبًا { $user_name }،
+
+    تم الحصول على رمز وصول مؤقت لحسابك { $account } بواسطة { $voucher } في { $time }. يستطيع من يملكه تعيين كلمة مرور جديدة.
+
+    إذا لم تطلب ذلك، فاتصل بمكتب المساعدة فورًا.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = سُجّلت جهة اتصالك الشخصية
+contact-recorded =
+    مرحبًا { $user_name }،
+
+    سجّلت مؤسستك جهة الاتصال الشخصية هذه لحسابك { $account }: { $contact }
+
+    بعد سبعة أيام يمكنها تلقي رموز تساعدك على التسجيل وعلى إعادة تعيين كلمة المرور من المنزل. هذا الرمز لا يكفي وحده أبدًا. إذا كانت جهة الاتصال تخصّك، فلا يلزم أي إجراء.
+
+    { $organisation }
+
+contact-removed-subject = أُزيلت جهة اتصالك الشخصية
+contact-removed =
+    مرحبًا { $user_name }،
+
+    أزالت مؤسستك جهة الاتصال الشخصية التي كانت مسجّلة لحسابك { $account }. لن تتلقى رموزًا بعد الآن.
+
+    { $organisation }
+
+contact-objection-link = هل هذا خطأ؟ أبلغ عنه بهذا الرابط، ولن تتلقى أي جهة اتصال مسجّلة رمزًا لحسابك. يعمل الرابط لمدة سبعة أيام:
+
+administrator-contact-objection-subject = ورد بلاغ بأن جهة اتصال مسجّلة خاطئة ({ $account })
+administrator-contact-objection =
+    ورد بلاغ بأن جهة اتصال مسجّلة خاطئة
+    { $user_name } ({ $account })، { $time }
+
+    جهة الاتصال معلّقة، ولم يُقفل أي شيء آخر. اسأل المستخدم والموارد البشرية، وتحقق ممن استورد جهة الاتصال، ثم أغلق البلاغ في صفحة المستخدم على موقع الإدارة.
+
+    { $organisation }
+    { $site }

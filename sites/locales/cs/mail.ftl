@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Kolega pro vás získal dočasný přístupový kód
+passcode-vouched =
+    Dobrý den, { $user_name },
+
+    { $voucher } dne { $time } získal(a) dočasný přístupový kód k vašemu účtu { $account }. Kdo ho má, může nastavit nové heslo.
+
+    Pokud jste o to nežádali, ihned kontaktujte helpdesk.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Váš soukromý kontakt byl zaevidován
+contact-recorded =
+    Dobrý den, { $user_name },
+
+    vaše organizace zaevidovala k vašemu účtu { $account } tento soukromý kontakt: { $contact }
+
+    Po sedmi dnech na něj mohou chodit kódy, které vám pomohou se zaregistrovat a resetovat heslo z domova. Takový kód sám o sobě nikdy nestačí. Pokud je kontakt váš, nemusíte nic dělat.
+
+    { $organisation }
+
+contact-removed-subject = Váš soukromý kontakt byl odebrán
+contact-removed =
+    Dobrý den, { $user_name },
+
+    vaše organizace odebrala soukromý kontakt, který evidovala k vašemu účtu { $account }. Kódy na něj už chodit nebudou.
+
+    { $organisation }
+
+contact-objection-link = Je to chyba? Nahlaste ji tímto odkazem a na žádný evidovaný kontakt nepřijde kód k vašemu účtu. Odkaz platí sedm dní:
+
+administrator-contact-objection-subject = Evidovaný kontakt byl nahlášen jako nesprávný ({ $account })
+administrator-contact-objection =
+    Evidovaný kontakt byl nahlášen jako nesprávný
+    { $user_name } ({ $account }), { $time }
+
+    Kontakt je pozastaven a nic jiného není uzamčeno. Zeptejte se uživatele a personálního oddělení, ověřte, kdo kontakt importoval, a poté hlášení uzavřete na stránce uživatele na webu pro správu.
+
+    { $organisation }
+    { $site }

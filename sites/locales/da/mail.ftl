@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = En kollega har hentet en supportkode til dig
+passcode-vouched =
+    Hej { $user_name }
+
+    { $voucher } hentede en supportkode til din konto { $account } den { $time }. Den, der har koden, kan vælge en ny adgangskode.
+
+    Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Din private kontaktoplysning er noteret
+contact-recorded =
+    Hej { $user_name }
+
+    Din organisation har noteret denne private kontaktoplysning til din konto { $account }: { $contact }
+
+    Efter syv dage kan den modtage koder, der hjælper dig med at registrere dig og nulstille din adgangskode hjemmefra. Sådan en kode er aldrig nok alene. Hvis kontaktoplysningen er din, skal du ikke gøre noget.
+
+    { $organisation }
+
+contact-removed-subject = Din private kontaktoplysning er fjernet
+contact-removed =
+    Hej { $user_name }
+
+    Din organisation har fjernet den private kontaktoplysning, der var noteret til din konto { $account }. Den får ikke flere koder.
+
+    { $organisation }
+
+contact-objection-link = Er det forkert? Anmeld det med dette link, så får ingen noteret kontaktoplysning en kode til din konto. Linket gælder i syv dage:
+
+administrator-contact-objection-subject = En noteret kontaktoplysning blev anmeldt som forkert ({ $account })
+administrator-contact-objection =
+    En noteret kontaktoplysning blev anmeldt som forkert
+    { $user_name } ({ $account }), { $time }
+
+    Kontaktoplysningen er suspenderet, og intet andet er låst. Spørg brugeren og personaleafdelingen, kontrollér, hvem der importerede oplysningen, og luk derefter anmeldelsen på brugerens side på administrationswebstedet.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Eine Kollegin oder ein Kollege hat einen Zugriffscode für Sie abgerufen
+passcode-vouched =
+    Guten Tag { $user_name },
+
+    { $voucher } hat am { $time } einen Zugriffscode für Ihr Konto { $account } abgerufen. Wer ihn hat, kann ein neues Kennwort festlegen.
+
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Ihr privater Kontakt wurde erfasst
+contact-recorded =
+    Guten Tag { $user_name },
+
+    Ihre Organisation hat diesen privaten Kontakt für Ihr Konto { $account } erfasst: { $contact }
+
+    Nach sieben Tagen kann er Codes erhalten, die Ihnen helfen, sich zu registrieren und Ihr Kennwort von zu Hause aus zurückzusetzen. Ein solcher Code allein genügt nie. Wenn es Ihr Kontakt ist, müssen Sie nichts tun.
+
+    { $organisation }
+
+contact-removed-subject = Ihr privater Kontakt wurde entfernt
+contact-removed =
+    Guten Tag { $user_name },
+
+    Ihre Organisation hat den privaten Kontakt entfernt, den sie für Ihr Konto { $account } erfasst hatte. Er erhält keine Codes mehr.
+
+    { $organisation }
+
+contact-objection-link = Ist das falsch? Melden Sie es mit diesem Link. Dann erhält kein erfasster Kontakt einen Code für Ihr Konto. Der Link gilt sieben Tage:
+
+administrator-contact-objection-subject = Ein erfasster Kontakt wurde als falsch gemeldet ({ $account })
+administrator-contact-objection =
+    Ein erfasster Kontakt wurde als falsch gemeldet
+    { $user_name } ({ $account }), { $time }
+
+    Der Kontakt ist ausgesetzt, sonst ist nichts gesperrt. Fragen Sie den Benutzer und die Personalabteilung, prüfen Sie, wer den Kontakt importiert hat, und schließen Sie dann die Meldung auf der Seite des Benutzers in der Admin-Website ab.
+
+    { $organisation }
+    { $site }

@@ -1206,3 +1206,41 @@ link-had-methods = Dieser Benutzer hatte schon einmal eine Methode und erhält d
 link-has-methods = Dieser Benutzer ist schon registriert und erhält daher keinen Link. Er kann sein Kennwort selbst zurücksetzen.
 did-send-link = { $who } hat einen Link für ein erstes Kennwort gesendet
 did-use-link = { $who } hat den Link für ein erstes Kennwort verwendet
+
+## Erfasste Kontakte
+
+contact-name = Erfasster Kontakt
+method-contact = Code an den privaten Kontakt senden, den meine Organisation von mir hat
+contact-code-title = Geben Sie den Code ein, den wir Ihnen senden
+contact-sent-to = Wir haben einen Code an den privaten Kontakt gesendet, den Ihre Organisation von Ihnen hat:
+contact-register-first = Registrieren Sie eine Methode, bevor Sie Ihr Kennwort von hier aus ändern
+contact-objection-title = Dieser Kontakt ist falsch
+contact-objection-lead = Wenn der private Kontakt in der Nachricht nicht Ihrer ist oder Sie die Änderung nicht wollten, setzen Sie ihn aus. Er erhält dann keine Codes für Ihr Konto, und die Administratoren werden alarmiert. Sonst wird nichts gesperrt.
+contact-objection-confirm = Kontakt aussetzen
+contact-objection-done = Der Kontakt ist ausgesetzt. Nennen Sie der Personalabteilung den richtigen, und bitten Sie einen Administrator, Ihre Meldung abzuschließen.
+did-object-to-contact = Der Benutzer hat seinem erfassten Kontakt widersprochen
+contact-message-changed = { $organisation } nutzt diese Nummer nicht mehr für Ihr Konto. Ist das falsch, melden Sie es hier: { $link }
+contact-message-invitation = { $organisation } bittet Sie, sich zu registrieren, damit Sie Ihr Kennwort selbst zurücksetzen können: { $link }
+
+## Bürgen für Kolleginnen und Kollegen
+
+vouch-title = Zugriffscode für eine Kollegin oder einen Kollegen abrufen
+vouch-own-name = Für Führungskräfte und ihre Vertretungen. Geben Sie zuerst Ihren eigenen Benutzernamen ein.
+vouch-lead = Mit diesem Code kann die Person ein neues Kennwort festlegen. Geben Sie ihn daher niemand anderem. Die Person erhält eine E‑Mail mit Ihrem Namen.
+vouch-report = Wer braucht den Code?
+vouch-name = Vollständiger Name oder Benutzername der Person
+vouch-confirm = Ich habe diese Person selbst gesehen oder gesprochen, und sie hat um den Code gebeten
+vouch-get = Code abrufen
+vouch-choose = Wählen Sie genau eine Person aus, oder geben Sie eine ein.
+vouch-unconfirmed = Rufen Sie einen Code nur für jemanden ab, den Sie selbst gesehen oder gesprochen haben, und bestätigen Sie das hier.
+vouch-not-found = Sie können für niemanden mit diesem Namen einen Code abrufen. Prüfen Sie die Schreibweise, oder verwenden Sie den Benutzernamen.
+vouch-user-waits = Diese Person hat schon einen unbenutzten Code oder Link oder hat „Das war ich nicht“ gemeldet. Sie muss ihn verwenden oder sich an den Helpdesk wenden.
+vouch-nobody = Es gibt niemanden, für den Sie einen Code abrufen können. Das können nur Führungskräfte und ihre Vertretungen, sofern sie keine Administratoren oder Helpdesk-Mitarbeiter sind.
+vouch-weak-method = Um einen Code für jemanden abzurufen, brauchen Sie eine starke Methode und dürfen nur Methoden verwenden, die Sie seit sieben Tagen haben.
+vouch-disputed = Sie können erst wieder einen Code abrufen, wenn der Helpdesk eine Meldung abgeschlossen hat: Jemand, der einen Code von Ihnen erhielt, hat „Das war ich nicht“ gemeldet.
+vouch-helped = Sie können etwa eine Woche lang keinen Code abrufen, nachdem Ihnen jemand in Ihr eigenes Konto geholfen hat oder Sie „Das war ich nicht“ gemeldet haben.
+vouch-limit = Sie haben innerhalb einer Woche drei Codes abgerufen. Den nächsten erhalten Sie ab { $at }.
+vouch-code-for = Geben Sie diesen Code nur an { $user } weiter, persönlich oder am Telefon. Er gilt einmal, von { $from } bis { $until }, unter „Ich habe einen Zugriffscode“.
+vouch-code-ended = Der Code wurde verwendet oder gilt nicht mehr.
+vouched-needs-more = Außerhalb des Netzwerks Ihrer Organisation braucht dieser Zugriffscode einen weiteren Nachweis. Wenn Sie keinen haben, verwenden Sie den Code im Netzwerk Ihrer Organisation: Er ist nicht verbraucht.
+done-vouched = { $voucher } hat für Sie gebürgt und Ihren Zugriffscode abgerufen.

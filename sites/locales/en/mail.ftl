@@ -444,3 +444,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = A colleague got a temporary access code for you
+passcode-vouched =
+    Hello { $user_name },
+
+    { $voucher } got a temporary access code for your account { $account } on { $time }. Whoever has it can set a new password.
+
+    If you did not ask for this, contact your helpdesk immediately.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Your private contact was recorded
+contact-recorded =
+    Hello { $user_name },
+
+    Your organisation has recorded this private contact for your account { $account }: { $contact }
+
+    After seven days it can get codes that help you to register, and to reset your password from home. Such a code is never enough alone. If the contact is yours, no action is needed.
+
+    { $organisation }
+
+contact-removed-subject = Your private contact was removed
+contact-removed =
+    Hello { $user_name },
+
+    Your organisation has removed the private contact that it had recorded for your account { $account }. It gets no more codes.
+
+    { $organisation }
+
+contact-objection-link = Is this wrong? Report it with this link, and no recorded contact gets a code for your account. The link works for seven days:
+
+administrator-contact-objection-subject = A recorded contact was reported as wrong ({ $account })
+administrator-contact-objection =
+    A recorded contact was reported as wrong
+    { $user_name } ({ $account }), { $time }
+
+    The contact is suspended, and nothing else is locked. Ask the user and personnel, check who imported the contact, and then clear the report on the user's page of the Admin site.
+
+    { $organisation }
+    { $site }

@@ -1188,3 +1188,42 @@ link-had-methods = This user has had a method before, so they get no link. They 
 link-has-methods = This user has registered already, so they get no link. They can reset their password themselves.
 did-send-link = { $who } sent a link for a first password
 did-use-link = { $who } used the link for a first password
+
+## Recorded contacts: the private email address or phone number that personnel has for a user
+
+contact-name = Recorded contact
+method-contact = Send a code to the private contact that my organisation has for me
+contact-code-title = Enter the code that we send you
+contact-sent-to = We sent a code to the private contact that your organisation has for you:
+contact-register-first = Register a method before you change your password from here
+contact-objection-title = This contact is wrong
+contact-objection-lead = If the private contact in the message is not yours, or you did not want it changed, suspend it. It then gets no codes for your account, and the administrators are alerted. Nothing else is locked.
+contact-objection-confirm = Suspend the contact
+contact-objection-done = The contact is suspended. Give personnel your correct one, and ask an administrator to clear your report.
+did-object-to-contact = The user objected to their recorded contact
+# Text messages.
+contact-message-changed = { $organisation } no longer uses this number for your account. If that is wrong, report it here: { $link }
+contact-message-invitation = { $organisation } asks you to register, so that you can reset your password yourself: { $link }
+
+## Vouching: a manager or deputy gets a temporary access code for a colleague
+
+vouch-title = Get a temporary access code for a colleague
+vouch-own-name = For managers and deputies. Enter your own user name first.
+vouch-lead = With this code your colleague can set a new password, so give it to nobody else. They get an email with your name.
+vouch-report = Who needs the code?
+vouch-name = Full name or user name of the colleague
+vouch-confirm = I have seen or spoken to this person myself, and they asked for the code
+vouch-get = Get the code
+vouch-choose = Choose or type exactly one person.
+vouch-unconfirmed = Get a code only for somebody whom you have seen or spoken to yourself, and confirm that here.
+vouch-not-found = You cannot get a code for anybody with this name. Check the spelling, or use their user name.
+vouch-user-waits = This person already has an unused code or link, or has reported "This was not me". They need to use it, or contact the helpdesk.
+vouch-nobody = There is nobody for whom you can get a code. Only managers and deputies can, unless they are administrators or operators.
+vouch-weak-method = To get a code for a colleague, you need a strong method, and may use only methods that you have had for seven days.
+vouch-disputed = You cannot get a code until the helpdesk has cleared a report: a colleague who got one from you reported "This was not me".
+vouch-helped = You cannot get a code for about a week after somebody helped you into your own account, or after you reported "This was not me".
+vouch-limit = You have had three codes within a week. You can get the next one from { $at }.
+vouch-code-for = Give this code only to { $user }, in person or by phone. It works once, from { $from } until { $until }, under “I have a temporary access code”.
+vouch-code-ended = The code was used, or no longer works.
+vouched-needs-more = Outside the company network, this temporary access code needs one more proof. If you have none, use the code on the company network: it is not used up.
+done-vouched = { $voucher } vouched for you, and got your temporary access code.

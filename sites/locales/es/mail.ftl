@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Un compañero obtuvo un código de acceso temporal para usted
+passcode-vouched =
+    Hola, { $user_name }:
+
+    { $voucher } obtuvo un código de acceso temporal para su cuenta { $account } el { $time }. Quien lo tenga puede establecer una contraseña nueva.
+
+    Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Se ha guardado su contacto personal
+contact-recorded =
+    Hola, { $user_name }:
+
+    Su organización ha guardado este contacto personal para su cuenta { $account }: { $contact }
+
+    Pasados siete días, podrá recibir códigos que le ayudan a registrarse y a restablecer su contraseña desde casa. Un código así nunca basta por sí solo. Si el contacto es suyo, no tiene que hacer nada.
+
+    { $organisation }
+
+contact-removed-subject = Se ha quitado su contacto personal
+contact-removed =
+    Hola, { $user_name }:
+
+    Su organización ha quitado el contacto personal que tenía guardado para su cuenta { $account }. Ese contacto ya no recibirá códigos.
+
+    { $organisation }
+
+contact-objection-link = ¿Es un error? Avise con este vínculo y ningún contacto del expediente recibirá códigos para su cuenta. El vínculo sirve durante siete días:
+
+administrator-contact-objection-subject = Aviso de contacto incorrecto en un expediente ({ $account })
+administrator-contact-objection =
+    Aviso de contacto incorrecto en un expediente
+    { $user_name } ({ $account }), { $time }
+
+    El contacto está suspendido y no se ha bloqueado nada más. Pregunte al usuario y a Recursos Humanos, compruebe quién importó el contacto y cierre después el aviso en la página del usuario del sitio de administración.
+
+    { $organisation }
+    { $site }

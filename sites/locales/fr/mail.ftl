@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Un collègue a obtenu un code d’accès temporaire pour vous
+passcode-vouched =
+    Bonjour { $user_name },
+
+    { $voucher } a obtenu un code d’accès temporaire pour votre compte { $account } le { $time }. Quiconque le détient peut définir un nouveau mot de passe.
+
+    Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Votre contact personnel a été ajouté à votre dossier
+contact-recorded =
+    Bonjour { $user_name },
+
+    Votre organisation a ajouté ce contact personnel au dossier de votre compte { $account } : { $contact }
+
+    Au bout de sept jours, il pourra recevoir des codes qui vous aident à vous inscrire et à réinitialiser votre mot de passe depuis chez vous. Un tel code ne suffit jamais à lui seul. Si ce contact est le vôtre, vous n’avez rien à faire.
+
+    { $organisation }
+
+contact-removed-subject = Votre contact personnel a été supprimé
+contact-removed =
+    Bonjour { $user_name },
+
+    Votre organisation a supprimé le contact personnel qui figurait au dossier de votre compte { $account }. Il ne recevra plus de codes.
+
+    { $organisation }
+
+contact-objection-link = C’est une erreur ? Signalez-la avec ce lien, et aucun contact au dossier ne recevra de code pour votre compte. Le lien est valable sept jours :
+
+administrator-contact-objection-subject = Un contact au dossier a été signalé comme incorrect ({ $account })
+administrator-contact-objection =
+    Un contact au dossier a été signalé comme incorrect
+    { $user_name } ({ $account }), { $time }
+
+    Le contact est suspendu et rien d’autre n’est verrouillé. Interrogez l’utilisateur et le service du personnel, vérifiez qui a importé le contact, puis clôturez le signalement sur la page de l’utilisateur du site d’administration.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Un collega ha ottenuto un codice di accesso temporaneo per lei
+passcode-vouched =
+    Gentile { $user_name },
+
+    { $voucher } ha ottenuto un codice di accesso temporaneo per il suo account { $account } in data { $time }. Chi lo possiede può impostare una nuova password.
+
+    Se non lo ha richiesto lei, contatti subito l’help desk.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Il suo recapito personale è stato inserito in anagrafica
+contact-recorded =
+    Gentile { $user_name },
+
+    la sua organizzazione ha inserito in anagrafica questo recapito personale per il suo account { $account }: { $contact }
+
+    Dopo sette giorni potrà ricevere codici che la aiutano a registrarsi e a reimpostare la password da casa. Un codice di questo tipo non basta mai da solo. Se il recapito è suo, non deve fare nulla.
+
+    { $organisation }
+
+contact-removed-subject = Il suo recapito personale è stato rimosso
+contact-removed =
+    Gentile { $user_name },
+
+    la sua organizzazione ha rimosso il recapito personale che aveva in anagrafica per il suo account { $account }. Il recapito non riceverà più codici.
+
+    { $organisation }
+
+contact-objection-link = È un errore? Lo segnali con questo link e nessun recapito in anagrafica riceverà codici per il suo account. Il link vale per sette giorni:
+
+administrator-contact-objection-subject = Un recapito in anagrafica è stato segnalato come errato ({ $account })
+administrator-contact-objection =
+    Un recapito in anagrafica è stato segnalato come errato
+    { $user_name } ({ $account }), { $time }
+
+    Il recapito è sospeso e nient’altro è bloccato. Chieda all’utente e all’ufficio del personale, controlli chi ha importato il recapito, poi chiuda la segnalazione nella pagina dell’utente del sito di amministrazione.
+
+    { $organisation }
+    { $site }

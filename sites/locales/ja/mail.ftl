@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = 同僚があなたの一時アクセスコードを取得しました
+passcode-vouched =
+    { $user_name } 様
+
+    { $time } に、{ $voucher } さんがアカウント { $account } の一時アクセスコードを取得しました。このコードを持つ人は新しいパスワードを設定できます。
+
+    ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = 個人の連絡先が記録されました
+contact-recorded =
+    { $user_name } 様
+
+    組織がアカウント { $account } に次の個人の連絡先を記録しました: { $contact }
+
+    7日後から、この連絡先で、登録や自宅からのパスワードのリセットに使うコードを受け取れます。このコードだけで手続きが完了することはありません。ご自身の連絡先であれば、対応は不要です。
+
+    { $organisation }
+
+contact-removed-subject = 個人の連絡先が削除されました
+contact-removed =
+    { $user_name } 様
+
+    組織がアカウント { $account } に記録していた個人の連絡先を削除しました。この連絡先には今後コードは届きません。
+
+    { $organisation }
+
+contact-objection-link = 誤りの場合は、次のリンクで報告してください。記録済みのどの連絡先にもアカウントのコードが届かなくなります。リンクは7日間有効です。
+
+administrator-contact-objection-subject = 記録済みの連絡先が誤りとして報告されました ({ $account })
+administrator-contact-objection =
+    記録済みの連絡先が誤りとして報告されました
+    { $user_name } ({ $account }), { $time }
+
+    連絡先は一時停止中です。ほかには何もロックされていません。ユーザーと人事部門に問い合わせ、誰が連絡先をインポートしたかを確認してから、管理サイトのユーザーのページで報告を解除してください。
+
+    { $organisation }
+    { $site }

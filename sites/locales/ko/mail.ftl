@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = 동료가 귀하의 임시 액세스 코드를 받았습니다
+passcode-vouched =
+    { $user_name } 님, 안녕하세요.
+
+    { $time }에 { $voucher } 님이 { $account } 계정의 임시 액세스 코드를 받았습니다. 이 코드를 가진 사람은 새 암호를 설정할 수 있습니다.
+
+    본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = 개인 연락처가 기록되었습니다
+contact-recorded =
+    { $user_name } 님, 안녕하세요.
+
+    조직에서 { $account } 계정에 다음 개인 연락처를 기록했습니다: { $contact }
+
+    7일 후부터 이 연락처로 등록하거나 집에서 암호를 재설정하는 데 쓰는 코드를 받을 수 있습니다. 이 코드만으로는 절대 충분하지 않습니다. 본인의 연락처라면 별도의 조치가 필요하지 않습니다.
+
+    { $organisation }
+
+contact-removed-subject = 개인 연락처가 제거되었습니다
+contact-removed =
+    { $user_name } 님, 안녕하세요.
+
+    조직에서 { $account } 계정에 기록했던 개인 연락처를 제거했습니다. 이 연락처로는 더 이상 코드가 전송되지 않습니다.
+
+    { $organisation }
+
+contact-objection-link = 잘못된 내용인가요? 다음 링크로 신고하면 기록된 어떤 연락처로도 계정의 코드가 전송되지 않습니다. 링크는 7일 동안 유효합니다.
+
+administrator-contact-objection-subject = 기록된 연락처 오류 신고 ({ $account })
+administrator-contact-objection =
+    기록된 연락처 오류 신고
+    { $user_name } ({ $account }), { $time }
+
+    연락처가 정지되었으며 그 밖에는 아무것도 잠기지 않았습니다. 사용자와 인사 부서에 문의하고 누가 연락처를 가져왔는지 확인한 다음, 관리 사이트의 사용자 페이지에서 신고를 해제하세요.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Een collega heeft een toegangscode voor u opgehaald
+passcode-vouched =
+    Beste { $user_name },
+
+    { $voucher } heeft op { $time } een toegangscode voor uw account { $account } opgehaald. Wie deze heeft, kan een nieuw wachtwoord instellen.
+
+    Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Uw privécontactgegeven is vastgelegd
+contact-recorded =
+    Beste { $user_name },
+
+    Uw organisatie heeft dit privécontactgegeven vastgelegd voor uw account { $account }: { $contact }
+
+    Na zeven dagen kan het codes ontvangen die u helpen om u te registreren en thuis uw wachtwoord opnieuw in te stellen. Zo’n code alleen is nooit genoeg. Is het contactgegeven van u, dan hoeft u niets te doen.
+
+    { $organisation }
+
+contact-removed-subject = Uw privécontactgegeven is verwijderd
+contact-removed =
+    Beste { $user_name },
+
+    Uw organisatie heeft het privécontactgegeven verwijderd dat voor uw account { $account } was vastgelegd. Het ontvangt geen codes meer.
+
+    { $organisation }
+
+contact-objection-link = Klopt dit niet? Meld het met deze link. Dan ontvangt geen enkel vastgelegd contactgegeven een code voor uw account. De link is zeven dagen geldig:
+
+administrator-contact-objection-subject = Een vastgelegd contactgegeven is als onjuist gemeld ({ $account })
+administrator-contact-objection =
+    Een vastgelegd contactgegeven is als onjuist gemeld
+    { $user_name } ({ $account }), { $time }
+
+    Het contactgegeven is opgeschort en verder is niets vergrendeld. Vraag het na bij de gebruiker en personeelszaken, controleer wie het heeft geïmporteerd en sluit daarna de melding af op de pagina van de gebruiker op de beheersite.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Współpracownik uzyskał dla Ciebie tymczasowy kod dostępu
+passcode-vouched =
+    Dzień dobry, { $user_name },
+
+    dnia { $time } współpracownik ({ $voucher }) uzyskał tymczasowy kod dostępu do Twojego konta { $account }. Kto go ma, może ustawić nowe hasło.
+
+    Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Zapisano Twój prywatny kontakt
+contact-recorded =
+    Dzień dobry, { $user_name },
+
+    Twoja organizacja zapisała ten prywatny kontakt dla Twojego konta { $account }: { $contact }
+
+    Po siedmiu dniach będzie mógł otrzymywać kody, które pomogą Ci się zarejestrować i zresetować hasło z domu. Sam taki kod nigdy nie wystarcza. Jeśli to Twój kontakt, nie musisz nic robić.
+
+    { $organisation }
+
+contact-removed-subject = Usunięto Twój prywatny kontakt
+contact-removed =
+    Dzień dobry, { $user_name },
+
+    Twoja organizacja usunęła prywatny kontakt zapisany dla Twojego konta { $account }. Nie będzie on już otrzymywać kodów.
+
+    { $organisation }
+
+contact-objection-link = To błąd? Zgłoś go za pomocą tego linku, a żaden zapisany kontakt nie otrzyma kodu do Twojego konta. Link jest ważny siedem dni:
+
+administrator-contact-objection-subject = Zapisany kontakt zgłoszono jako błędny ({ $account })
+administrator-contact-objection =
+    Zapisany kontakt zgłoszono jako błędny
+    { $user_name } ({ $account }), { $time }
+
+    Kontakt jest zawieszony, nic innego nie jest zablokowane. Zapytaj użytkownika i dział kadr, sprawdź, kto zaimportował kontakt, a następnie zamknij zgłoszenie na stronie użytkownika w witrynie administracyjnej.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Um colega obteve um código de acesso temporário para você
+passcode-vouched =
+    Olá, { $user_name },
+
+    { $voucher } obteve um código de acesso temporário para sua conta { $account } em { $time }. Quem o tiver pode definir uma nova senha.
+
+    Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Seu contato pessoal foi registrado
+contact-recorded =
+    Olá, { $user_name },
+
+    Sua organização registrou este contato pessoal para sua conta { $account }: { $contact }
+
+    Após sete dias, ele poderá receber códigos que ajudam você a se cadastrar e a redefinir sua senha de casa. Um código desses nunca basta sozinho. Se o contato é seu, não é preciso fazer nada.
+
+    { $organisation }
+
+contact-removed-subject = Seu contato pessoal foi removido
+contact-removed =
+    Olá, { $user_name },
+
+    Sua organização removeu o contato pessoal que havia registrado para sua conta { $account }. Ele não receberá mais códigos.
+
+    { $organisation }
+
+contact-objection-link = Isso está errado? Avise por este link, e nenhum contato registrado receberá códigos da sua conta. O link vale por sete dias:
+
+administrator-contact-objection-subject = Um contato registrado foi informado como errado ({ $account })
+administrator-contact-objection =
+    Um contato registrado foi informado como errado
+    { $user_name } ({ $account }), { $time }
+
+    O contato está suspenso e nada mais está bloqueado. Consulte o usuário e o RH, verifique quem importou o contato e depois encerre o alerta na página do usuário no site de Administração.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = Um colega obteve um código de acesso temporário para si
+passcode-vouched =
+    Olá, { $user_name },
+
+    { $voucher } obteve um código de acesso temporário para a sua conta { $account } em { $time }. Quem o tiver pode definir uma nova palavra-passe.
+
+    Se não fez este pedido, contacte imediatamente o suporte técnico.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = O seu contacto pessoal foi registado
+contact-recorded =
+    Olá, { $user_name },
+
+    A sua organização registou este contacto pessoal para a sua conta { $account }: { $contact }
+
+    Após sete dias, este pode receber códigos que ajudam a registar-se e a repor a palavra-passe a partir de casa. Um código destes nunca basta por si só. Se o contacto é seu, não precisa de fazer nada.
+
+    { $organisation }
+
+contact-removed-subject = O seu contacto pessoal foi removido
+contact-removed =
+    Olá, { $user_name },
+
+    A sua organização removeu o contacto pessoal que tinha registado para a sua conta { $account }. Este já não recebe códigos.
+
+    { $organisation }
+
+contact-objection-link = Está errado? Comunique-o com esta ligação e nenhum contacto registado receberá códigos para a sua conta. A ligação é válida durante sete dias:
+
+administrator-contact-objection-subject = Um contacto registado foi comunicado como errado ({ $account })
+administrator-contact-objection =
+    Um contacto registado foi comunicado como errado
+    { $user_name } ({ $account }), { $time }
+
+    O contacto está suspenso e nada mais está bloqueado. Consulte o utilizador e os recursos humanos, verifique quem importou o contacto e depois encerre o alerta na página do utilizador no site de Administração.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = En kollega har hämtat en supportkod åt dig
+passcode-vouched =
+    Hej { $user_name }!
+
+    { $voucher } hämtade { $time } en supportkod för ditt konto { $account }. Den som har koden kan välja ett nytt lösenord.
+
+    Om du inte har bett om detta ska du kontakta supporten omedelbart.
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = Din privata kontaktuppgift har noterats
+contact-recorded =
+    Hej { $user_name }!
+
+    Din organisation har noterat den här privata kontaktuppgiften för ditt konto { $account }: { $contact }
+
+    Efter sju dagar kan den få koder som hjälper dig att registrera dig och att återställa lösenordet hemifrån. En sådan kod räcker aldrig ensam. Om kontaktuppgiften är din behöver du inte göra något.
+
+    { $organisation }
+
+contact-removed-subject = Din privata kontaktuppgift har tagits bort
+contact-removed =
+    Hej { $user_name }!
+
+    Din organisation har tagit bort den privata kontaktuppgift som var noterad för ditt konto { $account }. Den får inga fler koder.
+
+    { $organisation }
+
+contact-objection-link = Är det fel? Anmäl det med den här länken, så får ingen noterad kontaktuppgift någon kod för ditt konto. Länken gäller i sju dagar:
+
+administrator-contact-objection-subject = En noterad kontaktuppgift anmäldes som felaktig ({ $account })
+administrator-contact-objection =
+    En noterad kontaktuppgift anmäldes som felaktig
+    { $user_name } ({ $account }), { $time }
+
+    Kontaktuppgiften är spärrad och inget annat är låst. Fråga användaren och personalavdelningen, kontrollera vem som importerade uppgiften och avsluta sedan anmälan på användarens sida på administrationswebbplatsen.
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = 同事为您获取了临时访问码
+passcode-vouched =
+    { $user_name }，您好：
+
+    { $voucher } 已于 { $time } 为您的账户 { $account } 获取临时访问码。持有它的人可以设置新密码。
+
+    如果您没有提出此请求，请立即联系服务台。
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = 您的个人联系方式已登记
+contact-recorded =
+    { $user_name }，您好：
+
+    您的组织已为您的账户 { $account } 登记此个人联系方式：{ $contact }
+
+    七天后，它可以接收验证码，帮助您注册以及在家重置密码。仅凭这种验证码绝不足以完成操作。如果这是您的联系方式，则无需任何操作。
+
+    { $organisation }
+
+contact-removed-subject = 您的个人联系方式已删除
+contact-removed =
+    { $user_name }，您好：
+
+    您的组织已删除为您的账户 { $account } 登记的个人联系方式。它不会再收到验证码。
+
+    { $organisation }
+
+contact-objection-link = 信息有误？请通过此链接报告，此后任何已登记的联系方式都不会收到您账户的验证码。链接七天内有效：
+
+administrator-contact-objection-subject = 已登记的联系方式被报告有误 ({ $account })
+administrator-contact-objection =
+    已登记的联系方式被报告有误
+    { $user_name } ({ $account }), { $time }
+
+    该联系方式已暂停，其他内容均未锁定。请询问用户和人事部门，检查是谁导入了该联系方式，然后在管理站点的用户页面上解除报告。
+
+    { $organisation }
+    { $site }

@@ -442,3 +442,44 @@ administrator-unknown =
 
     { $organisation }
     { $site }
+
+passcode-vouched-subject = 同事為您取得了臨時存取碼
+passcode-vouched =
+    { $user_name } 您好：
+
+    { $voucher } 已於 { $time } 為您的帳戶 { $account } 取得臨時存取碼。持有它的人可以設定新密碼。
+
+    如果您並未提出此要求，請立即連絡服務台。
+
+    { $organisation }
+    { $site }
+
+contact-recorded-subject = 您的私人連絡方式已登記
+contact-recorded =
+    { $user_name } 您好：
+
+    您的組織已為您的帳戶 { $account } 登記此私人連絡方式：{ $contact }
+
+    七天後，它可以接收驗證碼，協助您註冊以及在家重設密碼。僅憑這種驗證碼絕不足以完成操作。如果這是您的連絡方式，則不需採取任何動作。
+
+    { $organisation }
+
+contact-removed-subject = 您的私人連絡方式已移除
+contact-removed =
+    { $user_name } 您好：
+
+    您的組織已移除為您的帳戶 { $account } 登記的私人連絡方式。它不會再收到驗證碼。
+
+    { $organisation }
+
+contact-objection-link = 資訊有誤？請透過此連結通報，之後任何已登記的連絡方式都不會收到您帳戶的驗證碼。連結七天內有效：
+
+administrator-contact-objection-subject = 已登記的連絡方式被通報有誤 ({ $account })
+administrator-contact-objection =
+    已登記的連絡方式被通報有誤
+    { $user_name } ({ $account }), { $time }
+
+    該連絡方式已暫停，其他項目均未鎖定。請詢問使用者和人事部門，檢查是誰匯入了該連絡方式，然後在管理網站的使用者頁面上解除通報。
+
+    { $organisation }
+    { $site }

@@ -54,7 +54,7 @@ impl ActionFilter {
         Self {
             name: "objection",
             label: "Objections and declined calls",
-            events: &["user.object", "caller.decline"],
+            events: &["user.object", "contact.object", "caller.decline"],
         },
         Self { name: "sign-in", label: "Sign-ins", events: &["session.sign-in", "session.end"] },
         Self { name: "email", label: "Emails", events: &["mail.send", "mail-code.send"] },

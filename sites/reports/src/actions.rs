@@ -1,7 +1,7 @@
 //! Reports with one row for each thing that happened, latest first.
 
 use crate::action_filter::ActionFilter;
-use crate::daily::ResetCount;
+use crate::daily::{CALL_EVENTS, CauseCount, ResetCount, cause_label};
 use crate::scan::{scan_all, scan_completed};
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
@@ -54,17 +54,26 @@ pub(crate) async fn summarize_resets(
     history: &dyn History,
     users: &UserList<'_>,
 ) -> Result<String, HistoryError> {
-    let mut count = ResetCount::default();
+    let (mut count, mut causes) = (ResetCount::default(), CauseCount::default());
     let visit = |entry: &HistoryEntry| {
         if users.selected_subject(entry).is_some() && users.query.words.matches(entry.note.as_deref()) {
             count.add(entry);
+            causes.add(entry);
         }
         ControlFlow::Continue(())
     };
-    scan_all(history, &users.history_filter(ActionFilter::RESET.events), visit).await?;
+    scan_all(history, &users.history_filter(&CALL_EVENTS), visit).await?;
+    let ResetCount { alone, with_helpdesk, vouched } = count;
+    let vouched = if vouched > 0 { format!(" {vouched} with a voucher,") } else { String::new() };
+    let causes = CauseCount::rank([causes].iter())
+        .into_iter()
+        .map(|(cause, count)| format!("{} {count}", cause_label(cause)));
+    let causes = causes.reduce(|list, next| format!("{list}, {next}"));
+    let causes = causes
+        .map(|list| format!(" Causes of the helpdesk's resets, unlocks and codes: {list}."))
+        .unwrap_or_default();
     Ok(format!(
-        "Successful resets: {} by users alone, {} with the helpdesk.",
-        count.alone, count.with_helpdesk
+        "Successful resets: {alone} by users alone,{vouched} {with_helpdesk} with the helpdesk.{causes}"
     ))
 }
 

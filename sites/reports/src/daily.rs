@@ -1,14 +1,19 @@
 //! The numbers of the dashboard. They name no user.
 
 use crate::calendar::{Calendar, DateRange, Day};
-use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset};
+use passquorum_domain::ports::history::{
+    CallCause, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
 use passquorum_domain::state::audit::{Actor, ChainHash};
 use passquorum_domain::types::time::Timestamp;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 const PAGE_SIZE: usize = 5_000;
-const COUNTED_EVENTS: [&str; 7] = [
+const COUNTED_EVENTS: [&str; 9] = [
+    "passcode.assign",
+    "caller.grant",
     "password.reset",
     "password.change",
     "account.unlock",
@@ -18,11 +23,46 @@ const COUNTED_EVENTS: [&str; 7] = [
     "mail.send",
 ];
 
+/// The events that can have a [`CallCause`].
+pub(crate) const CALL_EVENTS: [&str; 5] =
+    ["password.reset", "account.unlock", "attempt.unlock", "passcode.assign", "caller.grant"];
+
+/// The helpdesk's resets, unlocks and passcodes, in the order of [`CallCause::ALL`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct CauseCount([u64; CallCause::ALL.len()]);
+
+impl CauseCount {
+    pub(crate) fn add(&mut self, entry: &HistoryEntry) {
+        let found = entry.call_cause().filter(|_| entry.outcome == Success);
+        for (cause, count) in CallCause::ALL.into_iter().zip(&mut self.0) {
+            *count += u64::from(found == Some(cause));
+        }
+    }
+
+    /// The causes that occur in these counts, the largest first.
+    pub fn rank<'a>(counts: impl Iterator<Item = &'a Self>) -> Vec<(CallCause, u64)> {
+        let mut ranked = Vec::from(CallCause::ALL.map(|cause| (cause, 0)));
+        for counts in counts {
+            ranked.iter_mut().zip(counts.0).for_each(|((_, sum), count)| *sum += count);
+        }
+        ranked.retain(|(_, count)| *count > 0);
+        ranked.sort_by_key(|(_, count)| Reverse(*count));
+        ranked
+    }
+}
+
+#[must_use]
+pub fn cause_label(cause: CallCause) -> &'static str {
+    cause.fact().trim_start_matches("cause: ")
+}
+
 /// Successful resets, by whether they needed an operator. A first password by link is no forgotten one, and counts as neither.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ResetCount {
     pub alone: u64,
     pub with_helpdesk: u64,
+    /// With the passcode of a manager or deputy.
+    pub vouched: u64,
 }
 
 impl ResetCount {
@@ -35,6 +75,8 @@ impl ResetCount {
         let needed_operator = has_proof(HistoryEntry::PASSCODE_PROOF) || has_proof(HistoryEntry::CALL_PROOF);
         if needed_operator || !matches!(entry.actor, Actor::User(_)) {
             self.with_helpdesk += 1;
+        } else if has_proof(HistoryEntry::VOUCHED_PROOF) {
+            self.vouched += 1;
         } else {
             self.alone += 1;
         }
@@ -46,6 +88,7 @@ pub struct DayCount {
     /// Passwords that were reset or changed.
     pub passwords: u64,
     pub resets: ResetCount,
+    pub causes: CauseCount,
     pub unlocks: u64,
     /// Wrong attempts, and changes that the directory refused or did not confirm.
     pub failures: u64,
@@ -54,6 +97,7 @@ pub struct DayCount {
 
 impl DayCount {
     fn add(&mut self, entry: &HistoryEntry) {
+        self.causes.add(entry);
         match (entry.event.as_str(), entry.outcome) {
             ("password.reset" | "password.change", Success) => {
                 self.passwords += 1;

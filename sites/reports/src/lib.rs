@@ -20,7 +20,7 @@ mod xlsx;
 
 pub use action_filter::ActionFilter;
 pub use calendar::{Calendar, DateRange, Day, ParseDayError};
-pub use daily::{DayCount, DayCounter, ResetCount};
+pub use daily::{CauseCount, DayCount, DayCounter, ResetCount, cause_label};
 pub use note_filter::NoteFilter;
 pub use query::ReportQuery;
 pub use staff::RoleHolder;

@@ -5,8 +5,8 @@ mod backups;
 mod chart;
 mod rollout;
 
-use super::cluster;
 use super::context::AdminContext;
+use super::{cluster, contacts};
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
 use advice::DashboardAdvice;
@@ -14,12 +14,12 @@ use askama::Template;
 use axum::response::Response;
 use chart::{ColumnChart, UserShare};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::ports::history::{CallCause, HistoryError};
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_reports::{Calendar, DateRange, Day, DayCount};
+use passquorum_reports::{Calendar, CauseCount, DateRange, Day, DayCount, cause_label};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
@@ -71,13 +71,43 @@ struct UsageStats {
     charts: [ColumnChart; 4],
 }
 
+/// Why most users call, and the step that removes it.
+struct LargestCause {
+    label: &'static str,
+    count: u64,
+    total: u64,
+    remedy: &'static str,
+    link: &'static str,
+}
+
 impl UsageStats {
     fn is_empty(&self) -> bool {
         self.charts.iter().all(|chart| chart.total() == 0)
     }
 
     fn reset_count(&self) -> u64 {
-        self.days.values().map(|day| day.resets.alone + day.resets.with_helpdesk).sum()
+        self.days.values().map(|day| day.resets.alone + day.resets.vouched + day.resets.with_helpdesk).sum()
+    }
+
+    fn vouched_count(&self) -> u64 {
+        self.days.values().map(|day| day.resets.vouched).sum()
+    }
+
+    fn largest_cause(&self) -> Option<LargestCause> {
+        let causes = CauseCount::rank(self.days.values().map(|day| &day.causes));
+        let &(cause, count) = causes.first()?;
+        let (remedy, link) = match cause {
+            CallCause::NotRegistered => {
+                ("Import contacts, so that users can register from home", contacts::PAGE_PATH)
+            }
+            CallCause::TooFewOutside => {
+                ("Import contacts, which count as the second method", contacts::PAGE_PATH)
+            }
+            CallCause::LostMethod => ("Let managers and deputies vouch", "/admin/manual?on=vouching"),
+            CallCause::Locked => ("Review the lockout of the policies", "/admin/policies"),
+        };
+        let total = causes.iter().map(|(_, count)| count).sum();
+        Some(LargestCause { label: cause_label(cause), count, total, remedy, link })
     }
 
     fn resets_alone(&self) -> UserShare {

@@ -30,6 +30,7 @@ const HELP_PAGES: &[(&str, &[&str])] = &[
     ("clients", &["/admin/directory"]),
     ("configuration", &["/admin/policies", "/admin/users", "/admin/general", "/admin/history"]),
     ("connected-systems", &["/admin/passwords/systems"]),
+    ("contacts", &["/admin/contacts"]),
     ("daily-tasks", &["/admin/tasks"]),
     ("factors", &["/admin/factors"]),
     ("languages", &["/admin/languages", "/admin/looks"]),

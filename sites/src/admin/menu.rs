@@ -2,7 +2,7 @@
 
 use super::factors::{self, passcode};
 use super::{
-    BRANDING_PATH, approvals, breach, cluster, languages, passwords, personal_data, reports, roles,
+    BRANDING_PATH, approvals, breach, cluster, contacts, languages, passwords, personal_data, reports, roles,
     safeguards, tokens, users,
 };
 use crate::view::navigation::{Icon, MenuSection};
@@ -15,6 +15,7 @@ pub(super) const SECTIONS: &[MenuSection] = &[
         pages: &[
             (users::PAGE_PATH, "Find a user"),
             (approvals::PAGE_PATH, "Approvals"),
+            (contacts::PAGE_PATH, "Import contacts"),
             (breach::PAGE_PATH, "After a breach"),
             (personal_data::PAGE_PATH, "Erase a leaver"),
         ],

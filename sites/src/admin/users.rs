@@ -11,6 +11,7 @@ use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
+use passquorum_sites_engine::contacts::ContactStatus;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
 use passquorum_sites_engine::helpdesk::objection::OpenObjection;
 use passquorum_sites_engine::helpdesk::person_status::DEFAULT_HISTORY_ROWS;
@@ -37,6 +38,7 @@ struct AdminUserPage {
     explanation: Option<PolicyExplanation>,
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
     objection: Option<OpenObjection>,
+    contact: Option<ContactStatus>,
     /// The names of the API tokens that the user has made, directly or through others.
     tokens: Vec<String>,
     is_own_account: bool,
@@ -94,6 +96,7 @@ impl AdminUserPage {
             explanation: None,
             records: None,
             objection: None,
+            contact: None,
             tokens: Vec::new(),
             is_own_account: false,
         })
@@ -180,6 +183,7 @@ async fn render_user(
         let state = ports.consensus.local_state();
         page.records = Some((credentials::list(ports, &state, subject), events));
         page.objection = OpenObjection::read(&state, subject, ports.now());
+        page.contact = ContactStatus::read(ports, &state, subject);
         let tokens = state.api_tokens().filter(|token| state.token_creator(token.id) == Some(subject));
         page.tokens = tokens.map(|token| token.name.clone()).collect();
         page.is_own_account = subject == context.staff.subject;

@@ -18,7 +18,8 @@ info:
     is given the realm's keys, and makes tokens of the scopes that its own has; `backup` takes a copy of everything, those keys too;
     `profiles` brings in the answers with which a password is reset. Keep such tokens as the realm itself, and give programs that
     only watch `read` alone. `workflows` leads to no more than a stranger with a browser can do, and `helpdesk` to nothing without an
-    operator who signs in. `first-password` can take over accounts that are new and have never logged on. `reports` changes
+    operator who signs in. `first-password` can take over accounts that are new and have never logged on. `contacts` chooses where
+    a user's second proof from outside goes, after seven days in which they can object. `reports` changes
     nothing, but shows the names of users and the details of the audit.
 
     **Refusals** are `application/problem+json` (RFC 9457) with a stable `code`; `passquorum doctor --explain CODE` tells of
@@ -2500,6 +2501,28 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/contacts/import:
+    post:
+      operationId: importContacts
+      tags: [profiles]
+      summary: Records the private address or number that personnel has for each user. A user without a row keeps theirs.
+      description: |
+        A new or changed contact serves seven days after its notice is queued. Unchanged rows write nothing. A failure may leave a part
+        recorded, and the same request then records the rest. Below feature level 12 it is refused with 409.
+      security: [{token: [contacts]}]
+      x-body-limit: 33554432
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ContactImport'}}}}
+      responses:
+        '200': {description: 'What changed, or would change. Rows with a problem do not stop the others.', content: {application/json: {schema: {$ref: '#/components/schemas/ContactImportReport'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/methods/passcode:
     post:
       operationId: assignPasscode
@@ -2523,7 +2546,7 @@ paths:
     post:
       operationId: clearObjection
       tags: [profiles]
-      summary: Clears a user's open objection, which ends its lock and all suspensions. This works for staff too.
+      summary: Clears a user's open objection, which ends its lock and all suspensions, also that of a recorded contact. This works for staff too.
       security: [{token: [config]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
@@ -2732,7 +2755,7 @@ components:
     Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
     Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
     Role: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner]}
-    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports], description: What a token may be used for.}
+    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports, contacts], description: What a token may be used for.}
     Fence:
       type: object
       additionalProperties: false
@@ -2918,7 +2941,7 @@ components:
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded, Contact]}
     BackupSchedule:
       type: object
       additionalProperties: false
@@ -3267,8 +3290,8 @@ components:
         enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'Send it with an API token that has the scope first-password, or allow the helpdesk action “Send a link for a first password”.'}
         max_account_days: {type: integer, title: 'Maximum account age, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
         valid_days: {type: integer, title: 'Link lifetime, in days', description: '1 to 14.'}
-        provider: {type: [string, 'null'], title: 'Text message provider', description: 'The name of a provider of text messages on the Strong methods page. Without it links go by email only.'}
-        address: {type: [string, 'null'], title: 'External site URL', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links and approval links use this URL too.'}
+        provider: {type: [string, 'null'], title: 'Text message provider', description: 'The name of a provider of text messages on the Strong methods page. It also sends to recorded numbers. Without it links go by email only, and contacts are addresses.'}
+        address: {type: [string, 'null'], title: 'External site URL', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links, approval links and invitations to a recorded contact use this URL too.'}
     LinkRequest:
       type: object
       additionalProperties: false
@@ -3298,7 +3321,7 @@ components:
         require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
         separate_counters: {type: boolean, deprecated: true, description: 'Always on from feature level 12. A false is ignored, with a warning.'}
         max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000, and 100 by default. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
-        registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.'}
+        registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a recorded contact or a temporary access code to register, unless the workflow verifies them by questions or a private address.'}
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days from the first invitation', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
         registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.'}
         outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
@@ -3313,6 +3336,8 @@ components:
         allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
         outside_private_address: {type: boolean, title: 'A private address as the second method outside the company network', description: 'After a strong method, a code to the user''s private address counts as the additional method. It never counts for a privileged user. It needs a mail server.'}
         outside_change_needs_method: {type: boolean, title: 'A strong method for password changes outside the company network', description: 'Users enter their password, and then pass one strong method.'}
+        vouching: {type: boolean, title: 'Managers and deputies can vouch', description: 'A user''s manager or a deputy passes their own methods on the Self-Service site, and gets a temporary access code for the user. A dishonest voucher can take an account. It serves no privileged account, and is off while codes are emailed.'}
+        deputies: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Deputies', description: 'Where managers and deputies can vouch, the members of these groups can do so for any user of the policy.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
       type: object
@@ -5090,8 +5115,61 @@ components:
         disputed_methods:
           type: array
           items: {type: string}
-          description: The suspended methods that are not credentials, such as `private-address`, or those that this call has removed or cleared.
+          description: The suspended methods that are not credentials, such as `private-address` or `recorded-contact`, or those that this call has removed or cleared.
         has_open_objection: {type: boolean, description: Present in a list while an objection is open.}
+        recorded_contact: {$ref: '#/components/schemas/RecordedContact'}
+    RecordedContact:
+      description: Present in a list if the user has a recorded contact, or it is suspended.
+      type: object
+      additionalProperties: false
+      required: [contact, serves_from, is_suspended]
+      properties:
+        contact: {type: [string, 'null'], description: 'Masked. Null after its removal.'}
+        serves_from: {$ref: '#/components/schemas/TimeOrNone', description: 'Null until its notice is queued.'}
+        is_suspended: {type: boolean}
+    ContactImport:
+      type: object
+      additionalProperties: false
+      required: [rows]
+      properties:
+        rows: {type: array, maxItems: 100000, items: {$ref: '#/components/schemas/ContactRow'}}
+        dry_run: {type: boolean, description: 'Records nothing, and returns what would change.'}
+      examples: [{rows: [{name: alice, contact: alice@home.example}], dry_run: true}]
+    ContactRow:
+      description: 'It names its user by at least one of `name`, `work_address` and `employee_number`. A text of more than 400 bytes is a problem of the row.'
+      type: object
+      additionalProperties: false
+      required: [contact]
+      properties:
+        line: {type: [integer, 'null'], minimum: 0, description: 'How the answer names this row. By default its place in the list, from 1.'}
+        name: {type: [string, 'null'], description: 'Logon name, user principal name or email address. Without the other two it can be a display name.'}
+        work_address: {type: [string, 'null'], description: 'The user''s `mail` or `userPrincipalName`.'}
+        employee_number: {type: [string, 'null'], description: 'The user''s `employeeID` or `employeeNumber`. Leading zeros do not matter.'}
+        contact: {type: string, description: 'A private email address or phone number. An empty one removes the user''s contact.'}
+    ContactImportReport:
+      type: object
+      additionalProperties: false
+      required: [changes, unchanged, problems]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/ContactChange'}}
+        unchanged: {type: integer, minimum: 0}
+        problems: {type: array, items: {$ref: '#/components/schemas/ContactProblem'}}
+    ContactChange:
+      type: object
+      additionalProperties: false
+      required: [line, user, change]
+      properties:
+        line: {type: integer, minimum: 0}
+        user: {type: string}
+        change: {type: string, x-extensible-enum: [added, changed, removed]}
+    ContactProblem:
+      description: A row that was not used, or whose user has objected to their contact.
+      type: object
+      additionalProperties: false
+      required: [line, why]
+      properties:
+        line: {type: integer, minimum: 0}
+        why: {type: string}
     PasscodeRequest:
       type: object
       additionalProperties: false
@@ -5186,7 +5264,7 @@ components:
       additionalProperties: false
       required: [workflow, name]
       properties:
-        workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, approve (for a manager), or the id of a custom workflow.'}
+        workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, approve (for a manager), vouch (for a manager or deputy), or the id of a custom workflow.'}
         name: {type: string, minLength: 1, description: 'The user name, as the user types it at the site.'}
         domain: {type: [string, 'null'], description: 'The domain that was chosen, where people are offered a list.'}
         computer: {type: [string, 'null'], description: 'Offline reset: the name that the computer shows.'}
@@ -5232,7 +5310,7 @@ components:
       additionalProperties: false
       required: [kind, title, text, fields]
       properties:
-        kind: {type: string, x-extensible-enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall], description: The activity.}
+        kind: {type: string, x-extensible-enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall, Vouch], description: The activity.}
         title: {type: string}
         text: {type: array, items: {type: string}, description: 'What the person is to know and to do, by paragraphs.'}
         fields: {type: array, items: {$ref: '#/components/schemas/StepField'}, description: 'Leave out to send the step without fields.'}

@@ -2,9 +2,10 @@
 
 use super::{
     ApiAccess, ApiRoute, ApiState, audit, backup, backup_schedule, config, connected_systems, connection,
-    directory, drills, factors, first_password, helpdesk, history, history_store, join, keys, labels, mail,
-    methods, nodes, offline, openapi, passwords, personal_data, profiles, reports, rights, runs, safeguards,
-    scripts, selftest, setup, sign_out, status, tasks, tokens, upgrade, users, webhooks, workflows,
+    contacts, directory, drills, factors, first_password, helpdesk, history, history_store, join, keys,
+    labels, mail, methods, nodes, offline, openapi, passwords, personal_data, profiles, reports, rights,
+    runs, safeguards, scripts, selftest, setup, sign_out, status, tasks, tokens, upgrade, users, webhooks,
+    workflows,
 };
 use crate::routing;
 use axum::routing::MethodRouter;
@@ -14,6 +15,7 @@ use passquorum_domain::state::token::ApiScope;
 const KIB: usize = 1024;
 const DEFAULT_BODY_LIMIT: usize = 64 * KIB;
 const CONFIG_BODY_LIMIT: usize = 1024 * KIB;
+const CONTACTS_BODY_LIMIT: usize = 32 * 1024 * KIB;
 
 const READ_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Read);
 const LABELS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Labels);
@@ -23,6 +25,7 @@ const PROFILES_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Profiles);
 const BACKUP_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Backup);
 const WORKFLOWS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
 const FIRST_PASSWORD_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::FirstPassword);
+const CONTACTS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Contacts);
 const REPORTS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Reports);
 const HELPDESK_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
 
@@ -304,6 +307,9 @@ pub const ROUTES: &[ApiRoute] = &[
     }),
     route(Method::POST, "/api/v1/first-password", FIRST_PASSWORD_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(first_password::send_link)
+    }),
+    route(Method::POST, "/api/v1/contacts/import", CONTACTS_SCOPE, CONTACTS_BODY_LIMIT, || {
+        routing::post(contacts::import_contacts)
     }),
     route(Method::GET, "/api/v1/methods/report", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(methods::report_methods)

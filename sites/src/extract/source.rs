@@ -14,6 +14,8 @@ const MAX_FORM_BYTES: usize = 64 * 1024;
 /// The limit for administrators' forms. They carry agreements in several languages, whole workflows, and a field for
 /// each policy.
 const MAX_ADMIN_FORM_BYTES: usize = 1024 * 1024;
+/// A file of contacts, which the confirmation carries in base64.
+const MAX_CONTACTS_FORM_BYTES: usize = 24 * 1024 * 1024;
 /// How much of an oversized body is read and dropped, so that the client gets to read the answer.
 pub(crate) const MAX_DRAIN_BYTES: usize = 8 * 1024 * 1024;
 
@@ -21,7 +23,11 @@ pub(crate) const MAX_DRAIN_BYTES: usize = 8 * 1024 * 1024;
 pub(crate) fn form_limit(uri: &Uri) -> usize {
     let path = uri.path();
     let is_signed_in = path.starts_with("/admin/") && !["/admin/sign-in", "/admin/setup"].contains(&path);
-    if is_signed_in { MAX_ADMIN_FORM_BYTES } else { MAX_FORM_BYTES }
+    match path {
+        crate::admin::contacts::PAGE_PATH => MAX_CONTACTS_FORM_BYTES,
+        _ if is_signed_in => MAX_ADMIN_FORM_BYTES,
+        _ => MAX_FORM_BYTES,
+    }
 }
 
 /// The peer of the connection; the listener puts it into each request's extensions.

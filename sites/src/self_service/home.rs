@@ -18,6 +18,7 @@ use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::locale::MessageKey;
+use passquorum_sites_engine::self_service::tasks::ManagerTask;
 
 /// The icon of each tile, and the workflows that it can start: the first that is offered.
 const TILES: [(Icon, &[WorkflowKind]); 3] = [
@@ -135,6 +136,9 @@ pub(super) async fn show_home(
         other_tasks.push((url, page.t("call-title")));
     }
 
+    if config.as_ref().is_some_and(|config| config.offers_vouching()) && !page.is_logon_screen() {
+        other_tasks.push((ManagerTask::Vouch.path(), page.t(ManagerTask::Vouch.title().0)));
+    }
     let is_offline_enabled = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
     if is_offline_enabled && !page.is_logon_screen() && policies().any(ManagementPolicy::allows_offline_reset)
     {

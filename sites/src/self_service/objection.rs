@@ -5,30 +5,39 @@ use crate::extract::{CsrfUnchecked, RequestContext};
 use crate::page_error::PageError;
 use crate::view::{self, PageLayout};
 use askama::Template;
-use axum::extract::State;
+use axum::extract::{RawQuery, State};
 use axum::response::Response;
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::notify::objection_link::{OBJECTION_PATH, find_code};
+use passquorum_sites_engine::locale::MessageKey;
+use passquorum_sites_engine::notify::objection_link::{CONTACT_QUERY, OBJECTION_PATH, find_code};
+use passquorum_sites_engine::self_service::ObjectionOutcome;
 use passquorum_sites_engine::visitor::FormData;
 
 #[derive(Template)]
 #[template(path = "self_service/objection.html")]
 struct ObjectionPage {
     page: PageLayout,
-    /// Where the form goes. None after the confirmation.
-    action: Option<&'static str>,
-    only_alerted: bool,
+    text: MessageKey,
+    /// None after the confirmation.
+    button: Option<MessageKey>,
 }
 
 pub(super) async fn show_page(
     State(context): State<SiteContext>,
+    RawQuery(query): RawQuery,
     request: RequestContext,
 ) -> Result<Response, PageError> {
     let csrf = context.fetch_csrf_token(&request).await?;
+    let is_about_contact = query.is_some_and(|query| query.starts_with(CONTACT_QUERY));
+    let (text, button) = if is_about_contact {
+        (MessageKey("contact-objection-lead"), MessageKey("contact-objection-confirm"))
+    } else {
+        (MessageKey("objection-lead"), MessageKey("objection-confirm"))
+    };
     view::render(&ObjectionPage {
-        page: build_layout(&context, &request, csrf),
-        action: Some(OBJECTION_PATH),
-        only_alerted: false,
+        page: build_layout(&context, &request, is_about_contact, csrf),
+        text,
+        button: Some(button),
     })
 }
 
@@ -42,16 +51,23 @@ pub(super) async fn submit_form(
     request: RequestContext,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    let only_alerted =
-        context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
-    view::render(&ObjectionPage {
-        page: build_layout(&context, &request, String::new()),
-        action: None,
-        only_alerted,
-    })
+    let outcome = context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
+    let text = match outcome {
+        ObjectionOutcome::Locked => MessageKey("objection-done"),
+        ObjectionOutcome::OnlyAlerted => MessageKey("objection-only-alerted"),
+        ObjectionOutcome::ContactSuspended => MessageKey("contact-objection-done"),
+    };
+    let page = build_layout(&context, &request, outcome == ObjectionOutcome::ContactSuspended, String::new());
+    view::render(&ObjectionPage { page, text, button: None })
 }
 
-fn build_layout(context: &SiteContext, request: &RequestContext, csrf: String) -> PageLayout {
-    let title = request.locale.texts.text("objection-title");
+fn build_layout(
+    context: &SiteContext,
+    request: &RequestContext,
+    is_about_contact: bool,
+    csrf: String,
+) -> PageLayout {
+    let title =
+        if is_about_contact { MessageKey("contact-objection-title") } else { MessageKey("objection-title") };
     PageLayout::with_token(&context.app, request, Site::SelfService, title, csrf)
 }

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 mod ability;
+pub(crate) mod contacts;
 mod drawn_users;
 pub(crate) mod first_password;
 pub(crate) mod from_home;
@@ -22,6 +23,7 @@ mod rule_lists;
 mod safeguards;
 mod unlocks;
 mod verdicts;
+mod vouching;
 
 use crate::browser::{Browser, Page, STEP, start};
 use crate::factors::{

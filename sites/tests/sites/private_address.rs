@@ -1,4 +1,4 @@
-//! A private email address: confirmed with a code, stored beside the questions, and used to regain access.
+//! A private email address: confirmed with a code, stored in the realm or an older profile, and used to regain access.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -14,7 +14,8 @@ use passquorum_domain::policy::workflow::*;
 use passquorum_domain::ports::{ScriptOutput, Vault as _};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::feature_level::FeatureLevel;
+
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
@@ -25,7 +26,7 @@ const MANAGE: &str = "Manage my profile";
 const FORGOT: &str = "Forgot my password";
 const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
-const CHANGED: &str = "Your private email address was changed";
+const CHANGED: &str = "A method was added to your account";
 
 fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
@@ -37,7 +38,10 @@ fn by_code(to: CodeAddress) -> Activity {
 
 /// A realm in which a code sent to `to` allows a reset, and *Manage my profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
-    let world = World::new();
+    prepare(World::new(), to, address)
+}
+
+fn prepare(world: World, to: CodeAddress, address: RegisterPrivateAddress) -> World {
     enable_email(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![by_code(to), reset()]);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
@@ -50,6 +54,12 @@ fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
 
 fn default_world() -> World {
     world(CodeAddress::Private, RegisterPrivateAddress::default())
+}
+
+/// It stores addresses in the profiles.
+fn unfinalised_world() -> World {
+    let world = World::at_level(crate::fakes::config(), FeatureLevel::ELEVENTH);
+    prepare(world, CodeAddress::Private, RegisterPrivateAddress::default())
 }
 
 /// Brings a user to the page that asks for an address.
@@ -102,7 +112,7 @@ async fn an_address_counts_once_its_code_came_back_and_is_a_way_in_then() {
     assert!(page.html.contains("You have 4 attempts left."), "{}", page.html);
     assert_eq!(world.directory.user("alice").profile, before);
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), "Done");
-    assert_ne!(world.directory.user("alice").profile, before);
+    assert_eq!(world.directory.user("alice").profile, before);
 
     world.clock.forward(Span::seconds(30));
     let (mut browser, page) = forgotten(&world, "alice").await;
@@ -178,7 +188,7 @@ async fn required_address_cannot_be_skipped() {
 
 #[tokio::test]
 async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
-    let world = default_world();
+    let world = unfinalised_world();
     register_address(&world, "alice", PASSWORD, OWN).await;
     let page = register(&world.node("n1"), "alice", PASSWORD).await;
     assert_eq!(page.heading(), "Your security questions have been saved");
@@ -203,7 +213,7 @@ async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
 
 #[tokio::test]
 async fn a_profile_that_another_hand_put_there_brings_its_address_to_nobodys_use() {
-    let world = default_world();
+    let world = unfinalised_world();
     register(&world.node("n1"), "alice", PASSWORD).await;
     register_address(&world, "alice", PASSWORD, "thief@far.example").await;
     let earlier = world.directory.user("alice").profile;
@@ -228,6 +238,22 @@ async fn a_profile_that_another_hand_put_there_brings_its_address_to_nobodys_use
     world.directory.edit(bob, |user| user.profile = earlier);
     let page = register_address(&world, bob, password, "bob@home.example").await;
     assert_eq!(page.heading(), "Done", "there are no questions that could be lost: {}", page.html);
+}
+
+#[tokio::test]
+async fn an_address_in_an_older_profile_serves_until_a_new_one_replaces_it_in_the_realm() {
+    let world = unfinalised_world();
+    register_address(&world, "alice", PASSWORD, OWN).await;
+    world.raise_to(FeatureLevel::CURRENT);
+    for address in [OWN, "al@far.example"] {
+        assert_eq!(world.directory.user("alice").profile.is_some(), address == OWN);
+        forgotten(&world, "alice").await.0.post(STEP, &SEND).await;
+        assert_eq!(codes(&world, address, FORGOT).len(), 1);
+        world.clock.forward(Span::minutes(2));
+        if address == OWN {
+            register_address(&world, "alice", PASSWORD, "al@far.example").await;
+        }
+    }
 }
 
 #[tokio::test]
@@ -285,11 +311,8 @@ async fn change_is_notified_and_audited_without_the_address() {
     assert_eq!(emails.len(), 1);
     assert_eq!(emails[0].subject, CHANGED);
     assert!(!emails[0].text.contains("home.example"));
-    let state = world.consensus.state();
-    let opened = |event: &AuditEvent| matches!(event, AuditEvent::TicketOpened(_, kind) if *kind == TicketKind::WritePrivateAddress);
-    assert_eq!(state.audit().filter(|record| opened(&record.event)).count(), 1);
     let audit = administrator(&world).await.get("/admin/audit").await;
-    assert!(audit.html.contains("changed the private email address"), "{}", audit.html);
+    assert!(audit.html.to_lowercase().contains("private email address"), "{}", audit.html);
     assert!(!audit.html.contains("home.example"), "{}", audit.html);
 }
 
@@ -326,7 +349,10 @@ async fn an_address_that_is_replaced_hears_of_it_whatever_was_turned_off_before(
 
     register_address(&world, "alice", PASSWORD, "thief@far.example").await;
     let emails = letters(&world).into_iter().filter(|email| email.subject == CHANGED);
-    assert_eq!(emails.map(|email| email.to.to_string()).collect::<Vec<_>>(), [OWN]);
+    assert_eq!(
+        emails.map(|email| email.to.to_string()).filter(|to| to != AT_WORK).collect::<Vec<_>>(),
+        [OWN]
+    );
 }
 
 #[tokio::test]
@@ -376,7 +402,7 @@ async fn forced_question_update_survives_a_preceding_address_step() {
     let mut helpdesk = helpdesk_browser(&world).await;
     register_address(&world, "alice", PASSWORD, OWN).await;
     let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
-    assert!(page.html.contains("<dd>Not registered</dd>"), "an address alone is no registration");
+    assert!(!page.html.contains("<dd>Registered"), "an address alone is no registration");
     assert!(!page.html.contains("action=\"/helpdesk/enforce-update\""), "{}", page.html);
     register(&world.node("n1"), "alice", PASSWORD).await;
     let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;

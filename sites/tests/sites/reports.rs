@@ -149,7 +149,10 @@ async fn each_report_names_the_users_that_it_is_about() {
     let registered: Vec<_> = report("registrations").await.into_iter().map(|row| row[1].clone()).collect();
     assert_eq!(registered, ["EXAMPLE\\bob", "EXAMPLE\\alice"]);
     let helped = report("helpdesk-actions").await;
-    assert_eq!(helped[0][1..5], ["EXAMPLE\\bob", "Self-service unlocked", "success", "EXAMPLE\\hilda"]);
+    assert_eq!(
+        helped[0][1..5],
+        ["EXAMPLE\\bob", "Self-service unlocked; cause: locked", "success", "EXAMPLE\\hilda"]
+    );
     assert_eq!(report("operators").await[0][..5], ["EXAMPLE\\hilda", "1", "0", "1", "0"]);
     assert_eq!(report("most-helped").await[0][..5], ["EXAMPLE\\bob", "1", "0", "1", "0"]);
     let locked = report("most-locked").await;
@@ -268,7 +271,10 @@ async fn names_are_masked_and_notes_left_out_as_the_realm_says() {
     configure(&world, |general| general.personal_data = PersonalData::Hidden);
     let mut root = administrator(&world).await;
     let helped = rows(&root.get(&format!("{SHOW}?report=helpdesk-actions")).await);
-    assert_eq!(helped[0][1..], ["EXAMPLE\\b**", "Self-service unlocked", "success", "EXAMPLE\\h****", ""]);
+    assert_eq!(
+        helped[0][1..],
+        ["EXAMPLE\\b**", "Self-service unlocked; cause: locked", "success", "EXAMPLE\\h****", ""]
+    );
 }
 
 #[tokio::test]
@@ -291,7 +297,10 @@ async fn auditors_get_resets_alone_one_action_each_users_methods_and_the_whole_a
     crate::helpdesk_tasks::by_method::add_app(&world, "root").await;
     let mut root = administrator(&world).await;
     assert_eq!(column(&mut root, "resets", 1).await, ["EXAMPLE\\alice"]);
-    assert_eq!(column(&mut root, "user-actions&action=unlock", 2).await, ["Self-service unlocked"]);
+    assert_eq!(
+        column(&mut root, "user-actions&action=unlock", 2).await,
+        ["Self-service unlocked; cause: locked"]
+    );
     let methods = rows(&root.get(&format!("{SHOW}?report=user-methods")).await);
     let of = |name: &str| methods.iter().find(|row| row[0].ends_with(name)).unwrap()[2..7].to_vec();
     assert_eq!(of("alice"), ["0", "0", "0", "0", "Yes"]);

@@ -5,6 +5,7 @@ use crate::workspace::packages;
 /// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
 const OURS: &[(&str, &[&str])] = &[
     ("passquorum-text", &[]),
+    ("passquorum-table", &[]),
     ("passquorum-rules", &["passquorum-text"]),
     ("passquorum-language", &[]),
     ("passquorum-offline", &[]),
@@ -53,6 +54,8 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "passquorum-sites-engine",
         &[
+            "passquorum-containment",
+            "passquorum-table",
             "passquorum-domain",
             "passquorum-factors",
             "passquorum-language",
@@ -89,6 +92,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-client",
             "passquorum-containment",
             "passquorum-history",
+            "passquorum-table",
             "passquorum-text",
             "passquorum-allocator",
             "passquorum-glibc",

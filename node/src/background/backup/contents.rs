@@ -123,6 +123,8 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::FailingOpen(_) => "RADIUS servers that fail open",
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",
         CellKey::Credential(..) => "credentials",
+        CellKey::Contact(_) | CellKey::ContactObjection(_) => "recorded contacts",
+        CellKey::Voucher(_) => "vouchers",
         CellKey::RecoveredCodes(_) => "recovery codes after a recovery",
         CellKey::Call(_) => "calls to the helpdesk",
         CellKey::Approval(_) | CellKey::ApproverCooldown(_) => "approvals",

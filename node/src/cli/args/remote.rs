@@ -109,8 +109,8 @@ mod tests {
         status
         token create|list|revoke|show
         upgrade finalise|status
-        user clear-objection|data|erase|erase-history|first-password|forget-claim|import-profiles|methods|migrate-profiles
-        user passcode|password-rules|policy|remove-method|show|unregister|withdraw-passcode";
+        user clear-objection|data|erase|erase-history|first-password|forget-claim|import-contacts|import-profiles|methods
+        user migrate-profiles|passcode|password-rules|policy|remove-method|show|unregister|withdraw-passcode";
 
     fn commands_with_node(parent: &Command) -> Vec<String> {
         let mut names = Vec::new();

@@ -1,7 +1,8 @@
 //! The grammar of `user`.
 
-use super::{EraseArgs, ExplainArgs, MethodsCommand, PersonCommand, ProfilesCommand};
-use clap::Subcommand;
+use super::{EraseArgs, ExplainArgs, MethodsCommand, OutputArgs, PersonCommand, ProfilesCommand};
+use clap::{Args, Subcommand};
+use std::path::PathBuf;
 
 /// `user`.
 #[derive(Debug, Subcommand)]
@@ -14,6 +15,8 @@ pub enum UserCommand {
     PasswordRules(ExplainArgs),
     #[command(flatten)]
     Methods(MethodsCommand),
+    /// Record the private address or number that personnel has for each user.
+    ImportContacts(ImportContactsArgs),
     /// Stop protecting a user as an administrator or operator, after you removed their role at the identity provider.
     ForgetClaim(ExplainArgs),
     #[command(flatten)]
@@ -22,4 +25,18 @@ pub enum UserCommand {
     EraseHistory(EraseArgs),
     #[command(flatten)]
     Profiles(ProfilesCommand),
+}
+
+/// `user import-contacts`.
+#[derive(Debug, Clone, Args)]
+pub struct ImportContactsArgs {
+    /// Which node does the work, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// A CSV or XLSX file with a column User name, Work email or Employee number, and a column Contact, Private email or Mobile;
+    /// `-` reads standard input. Users whom it omits keep their contact, and an empty cell removes it.
+    pub file: PathBuf,
+    /// Only show what would change.
+    #[arg(long)]
+    pub dry_run: bool,
 }

@@ -5,10 +5,25 @@ use crate::cli::args::Clearable;
 use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
 use passquorum_text::{CertificateFile, decode};
+use std::fs::File;
+use std::io::stdin;
+use std::os::fd::AsFd as _;
 use std::path::{Path, PathBuf};
+use zeroize::Zeroizing;
 
 fn read_bytes(file: &Path) -> Result<Vec<u8>, CliError> {
     bounded_file::read(file).map_err(|error| CliError::usage(format!("{}: {error}", file.display())))
+}
+
+/// The name and the bytes of a table, which are wiped afterwards. `-` is standard input.
+pub(super) fn read_table(file: &Path, max_mib: u64) -> Result<(String, Zeroizing<Vec<u8>>), CliError> {
+    let (name, input) = match file == Path::new("-") {
+        true => ("standard input".to_owned(), stdin().as_fd().try_clone_to_owned().map(File::from)),
+        false => (file.display().to_string(), File::open(file)),
+    };
+    let content = input.and_then(|input| bounded_file::read_limited(input, max_mib));
+    let content = Zeroizing::new(content.map_err(|error| CliError::usage(format!("{name}: {error}")))?);
+    Ok((name, content))
 }
 
 pub(super) fn read_text(file: &Path) -> Result<String, CliError> {

@@ -2,12 +2,11 @@
 
 mod answers_file;
 mod code_page;
-mod delimited;
+
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 pub(super) mod methods;
 pub(super) mod progress;
-mod workbook;
 
 use super::{CliError, backup_warning, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::{

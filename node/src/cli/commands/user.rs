@@ -2,7 +2,8 @@
 
 use super::profiles::methods::{self, print_credentials};
 use super::{
-    CliError, data_dir, escape_controls, explain, passwords, person, print_line, print_result, profiles,
+    CliError, contacts, data_dir, escape_controls, explain, passwords, person, print_line, print_result,
+    profiles,
 };
 use crate::cli::args::{ExplainArgs, ProfilesCommand, UserCommand};
 use crate::cli::client::LocalClient;
@@ -14,6 +15,7 @@ pub(super) async fn run(command: UserCommand) -> Result<(), CliError> {
         UserCommand::Policy(args) => explain::run(&args).await,
         UserCommand::PasswordRules(args) => passwords::explain(&args).await,
         UserCommand::Methods(command) => methods::run(command).await,
+        UserCommand::ImportContacts(args) => contacts::import(&args).await,
         UserCommand::ForgetClaim(args) => forget_claim(&args).await,
         UserCommand::Person(command) => person::run(command).await,
         UserCommand::EraseHistory(args) => person::erase("/api/v1/history/erase", &args).await,

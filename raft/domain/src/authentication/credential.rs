@@ -17,7 +17,7 @@ pub enum CredentialKind {
     Passkey,
     Phone,
     RecoveryCodes,
-    /// No factor. Only a user who has had one gets it. Known from feature level 11 on.
+    /// No factor. Known from feature level 11 on, where only a user who has had one gets it.
     PrivateAddress,
 }
 
@@ -62,7 +62,7 @@ pub struct Credential {
     pub content: Sealed,
     pub added: Timestamp,
     pub last_used: Option<Timestamp>,
-    /// The last time step of an app that was accepted, or the signature counter of a passkey.
+    /// The last time step of an app that was accepted, the signature counter of a passkey, or [`Self::UNGUARDED`].
     pub counter: u64,
     /// By how many time steps an app's clock was ahead at its last use.
     pub drift: i8,
@@ -88,6 +88,15 @@ impl Credential {
     pub const MAX_CONTENT_BYTES: usize = 4096;
     /// The number of recovery codes in a set.
     pub const RECOVERY_CODE_COUNT: usize = 10;
+
+    /// The counter of a private address that was confirmed before its user's first factor. Known from feature level 12 on.
+    pub const UNGUARDED: u64 = 1;
+
+    /// Whether it is a factor, or an address that the password alone cannot have set.
+    #[must_use]
+    pub fn implies_factor(&self) -> bool {
+        self.kind != CredentialKind::PrivateAddress || self.counter != Self::UNGUARDED
+    }
 
     /// What the content is bound to.
     #[must_use]

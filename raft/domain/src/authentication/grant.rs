@@ -51,6 +51,8 @@ pub enum MethodId {
     Answers,
     PrivateAddress,
     WorkAddress,
+    /// Known from feature level 12 on.
+    RecordedContact,
 }
 
 impl MethodId {
@@ -89,7 +91,7 @@ pub struct TokenRoot {
     pub at: Timestamp,
 }
 
-/// Somebody who vouches for the user: an operator, an administrator or an approver.
+/// Somebody who vouches for the user: an operator, an administrator, an approver or a voucher.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sponsor {
     pub party: Party,
@@ -102,6 +104,8 @@ pub enum SponsorRole {
     Operator(StaffAccount, PolicyId),
     Administrator(StaffAccount),
     Manager,
+    /// The manager of a user of this policy, or one of its deputies. Known from feature level 12 on.
+    Voucher(MaskedAccount, PolicyId),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -138,6 +142,15 @@ pub struct Basis {
 }
 
 impl Basis {
+    /// The manager or deputy who gave the passcode, and their account.
+    #[must_use]
+    pub fn voucher(&self) -> Option<(KeyedHash, MaskedAccount)> {
+        self.sponsors.iter().find_map(|sponsor| match sponsor.role {
+            Some(SponsorRole::Voucher(account, _)) => Some((sponsor.party.person, account)),
+            _ => None,
+        })
+    }
+
     /// The basis of a run or a sign-in. It inherits whoever is behind the passcode or link that it has `spent`.
     #[must_use]
     pub fn of_run(user: Party, run: SessionId, spent: Option<&Self>) -> Self {

@@ -1,6 +1,6 @@
 //! Checks a policy's list of methods, and puts it in the place of the activities that stand for it.
 
-use super::factors::FactorSettings;
+use super::factors::{FactorSettings, MessageProvider};
 use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::policy::ManagementPolicy;
 use crate::policy::methods::{ListedMethod, MethodList};
@@ -10,6 +10,7 @@ use crate::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, EditProfile, EmailCodeAuthentication,
     Factor, ProofRequirement, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow,
 };
+use crate::state::contact::ContactKind;
 use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 
@@ -18,13 +19,27 @@ impl RealmConfig {
     /// anyway.
     #[must_use]
     pub fn takes_private_address(&self, policy: &ManagementPolicy) -> bool {
-        policy.safeguards.outside_private_address
-            && policy.requires_more(Location::Outside)
-            && self.general.email.is_some()
-            && policy.methods.as_ref().is_some_and(|list| {
-                !list.offered.contains(&ListedMethod::EmailCode)
-                    && list.factors().any(|factor| *factor != Factor::Passkey)
-            })
+        self.general.email.is_some() && takes_supplement(policy)
+    }
+
+    /// The provider that sends text messages to the recorded numbers of a policy's users.
+    #[must_use]
+    pub fn text_provider(&self, policy: &ManagementPolicy) -> Option<&MessageProvider> {
+        self.general.factors.provider(policy.first_password.provider.as_ref()?)
+    }
+
+    #[must_use]
+    pub fn reaches_contact(&self, policy: &ManagementPolicy, kind: ContactKind) -> bool {
+        match kind {
+            ContactKind::Address => self.general.email.is_some(),
+            ContactKind::Number => self.text_provider(policy).is_some(),
+        }
+    }
+
+    /// Whether the realm can send anything to a recorded contact of this policy.
+    #[must_use]
+    pub fn reaches_contacts(&self, policy: &ManagementPolicy) -> bool {
+        [ContactKind::Address, ContactKind::Number].into_iter().any(|kind| self.reaches_contact(policy, kind))
     }
 
     /// The activities that a workflow's users go through. Only the offered methods depend on the time, never the number
@@ -42,18 +57,28 @@ impl RealmConfig {
             return workflow.activities.clone();
         };
         let mut offered = registrable_methods(list, &self.general.factors);
+        let mut supplements = Vec::new();
         if self.takes_private_address(policy) {
             offered.insert(RegistrableMethod::PrivateAddress);
-            let recovers =
-                |step: &Activity| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_));
-            if location == Location::Outside && workflow.activities.iter().any(recovers) {
-                let code = EmailCodeAuthentication { to: CodeAddress::Private, ..Default::default() };
-                choice.offered.push(AuthenticationMethod::MailCode(code));
-                choice.before_private_address = policy
-                    .methods
-                    .as_ref()
-                    .map(|own| ProofRequirement { strong: own.needs.strong.max(1), ..own.needs });
-            }
+            supplements.push(CodeAddress::Private);
+        }
+        if takes_supplement(policy) && self.reaches_contacts(policy) {
+            supplements.push(CodeAddress::RecordedContact);
+        }
+        let recovers =
+            |step: &Activity| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_));
+        if location == Location::Outside
+            && !supplements.is_empty()
+            && workflow.activities.iter().any(recovers)
+        {
+            let code =
+                |to| AuthenticationMethod::MailCode(EmailCodeAuthentication { to, ..Default::default() });
+            choice.offered.extend(supplements.into_iter().map(code));
+            choice.offered.truncate(AuthenticationMethods::MAX_METHODS);
+            choice.before_private_address = policy
+                .methods
+                .as_ref()
+                .map(|own| ProofRequirement { strong: own.needs.strong.max(1), ..own.needs });
         }
         let register = |goal| {
             let settings = RegisterMethods { offered: offered.clone(), min_count: 0, goal };
@@ -83,6 +108,16 @@ impl RealmConfig {
         }
         steps
     }
+}
+
+/// Whether a code that is no method of the list can be the one that the policy adds outside.
+fn takes_supplement(policy: &ManagementPolicy) -> bool {
+    policy.safeguards.outside_private_address
+        && policy.requires_more(Location::Outside)
+        && policy.methods.as_ref().is_some_and(|list| {
+            !list.offered.contains(&ListedMethod::EmailCode)
+                && list.factors().any(|factor| *factor != Factor::Passkey)
+        })
 }
 
 fn proof_activity(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -> Activity {
@@ -119,6 +154,7 @@ impl ConfigValidator {
             &format!("{path}.safeguards.protected_groups"),
             &policy.safeguards.protected_groups,
         );
+        self.check_groups(&format!("{path}.safeguards.deputies"), &policy.safeguards.deputies);
         if let Some(delay) = policy.safeguards.passcode_delay {
             self.check_span(
                 &format!("{path}.safeguards.passcode_delay"),

@@ -39,6 +39,7 @@ pub enum ObjectPurpose {
     Protected,
     ProtectionException,
     ReminderException,
+    Deputies,
     Leavers,
     LeaverException,
     OfflineComputers,
@@ -52,6 +53,7 @@ impl ObjectPurpose {
         !matches!(
             self,
             Self::EmergencySignIn
+                | Self::Deputies
                 | Self::Claim
                 | Self::ReminderException
                 | Self::Leavers
@@ -196,6 +198,7 @@ impl<'a> ObjectList<'a> {
                 Some(&policy.safeguards.protected_groups),
                 ObjectPurpose::ProtectionException,
             ),
+            ("safeguards.deputies", Some(&policy.safeguards.deputies), ObjectPurpose::Deputies),
             ("helpdesk.groups", Some(&policy.helpdesk.groups), ObjectPurpose::Operators),
             ("helpdesk.denied", Some(&policy.helpdesk.denied), ObjectPurpose::DeniedOperators),
             ("enforcement.registration.except", registration, ObjectPurpose::ReminderException),

@@ -1,6 +1,6 @@
 //! What a visitor types to find themselves among the users of a domain, and what an operator types to find a caller.
 
-use super::NameError;
+use super::{DistinguishedName, NameError};
 use crate::types::time::Span;
 use passquorum_text::{fold_accents, read_pasted_name};
 
@@ -16,6 +16,8 @@ pub enum PersonQuery {
     /// For operators: each word is a part of one of [`Self::SCANNED_ATTRIBUTES`], or the digits are a part of one of
     /// [`Self::PHONE_ATTRIBUTES`]. No index helps here, so a directory returns what it has found after [`Self::SCAN_TIMEOUT`].
     Substrings { words: Vec<String>, digits: Option<String> },
+    /// The users whose attribute `manager` has this name.
+    Reports(DistinguishedName),
 }
 
 impl PersonQuery {
@@ -101,6 +103,9 @@ impl PersonQuery {
         };
         match self {
             Self::Email(address) => normalized_values(&["mail"]).contains(&fold_accents(address)),
+            Self::Reports(manager) => {
+                normalized_values(&["manager"]).contains(&fold_accents(manager.as_str()))
+            }
             Self::Names(words) => {
                 all_match(words, names().collect(), |candidate, word| candidate.starts_with(word))
             }

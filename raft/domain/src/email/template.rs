@@ -140,6 +140,10 @@ named! {
         Deadline = "deadline",
         /// Present if the realm has voided an invited user's recovery codes. It selects another text.
         CodesVoided = "codes_voided",
+        /// The name of the manager or deputy who got a passcode for the user. It selects another text.
+        Voucher = "voucher",
+        /// The masked contact that personnel has recorded, or nothing after its removal. It selects another text.
+        Contact = "contact",
     }
 }
 

@@ -98,7 +98,7 @@ fn resets_without_method(workflow: &Workflow) -> bool {
 impl AuthenticationMethod {
     /// Whether its code can go to the mailbox at work, which the password may open.
     pub(crate) fn uses_work_mailbox(&self) -> bool {
-        matches!(self, Self::MailCode(code) if code.to != CodeAddress::Private)
+        matches!(self, Self::MailCode(code) if code.to.may_be_at_work())
     }
 }
 

@@ -62,6 +62,12 @@ pub struct Safeguards {
     /// Accounts with *Smart card is required* may get a password.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub allow_smart_card_passwords: bool,
+    /// A user's manager or a deputy can get a passcode for them. This and the next are known from feature level 12 on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub vouching: bool,
+    /// Their members vouch for any user of the policy.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub deputies: Vec<RoleScope>,
 }
 
 /// Whether a visitor is in the organisation's network.

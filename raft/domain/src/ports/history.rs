@@ -32,17 +32,52 @@ impl HistoryEntry {
     pub const PASSCODE_PROOF: &str = "passcode";
     pub const CALL_PROOF: &str = "call to the helpdesk";
     pub const LINK_PROOF: &str = "first-password link";
+    pub const VOUCHED_PROOF: &str = "code from a voucher";
 
-    /// Whether the actor is the user's manager, who has decided a request for approval.
+    /// Whether the actor is the user's manager, who has decided a request for approval, or a voucher.
     #[must_use]
     pub fn is_by_manager(&self) -> bool {
-        matches!((&self.actor, self.event.as_str()), (Actor::User(_), "caller.approve" | "caller.deny"))
+        matches!(
+            (&self.actor, self.event.as_str()),
+            (Actor::User(_), "caller.approve" | "caller.deny" | "passcode.assign")
+        )
+    }
+
+    /// Why the user needed the helpdesk, if the entry says so.
+    #[must_use]
+    pub fn call_cause(&self) -> Option<CallCause> {
+        let (_, facts) = self.text.split_once("; ")?;
+        CallCause::ALL.into_iter().find(|cause| facts.starts_with(cause.fact()))
     }
 
     /// Only the set-up changes the configuration without a sign-in.
     #[must_use]
     pub fn is_by_setup(&self) -> bool {
         matches!((&self.actor, self.event.as_str()), (Actor::Anonymous, "config.change"))
+    }
+}
+
+/// Why a user needed the helpdesk for a reset, an unlock or a passcode.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CallCause {
+    NotRegistered,
+    TooFewOutside,
+    LostMethod,
+    Locked,
+}
+
+impl CallCause {
+    pub const ALL: [Self; 4] = [Self::NotRegistered, Self::TooFewOutside, Self::LostMethod, Self::Locked];
+
+    /// Its words in a record, which are stored and must not change.
+    #[must_use]
+    pub fn fact(self) -> &'static str {
+        match self {
+            Self::NotRegistered => "cause: not registered",
+            Self::TooFewOutside => "cause: too few methods outside",
+            Self::LostMethod => "cause: a lost method",
+            Self::Locked => "cause: locked",
+        }
     }
 }
 

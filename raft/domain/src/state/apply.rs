@@ -12,6 +12,7 @@ mod ca_rotation;
 mod call;
 mod clocks;
 mod config;
+mod contact;
 mod credential;
 mod daily_task;
 mod deduplication;
@@ -48,6 +49,7 @@ mod suspension;
 mod sweep;
 mod ticket;
 mod user_marks;
+mod vouching;
 mod webhook;
 
 pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, UserLosses};
@@ -220,6 +222,7 @@ impl<'a> ApplyContext<'a> {
             Action::DailyTask { task, step } => self.apply_task_step(task, step),
             Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
             Action::SealWebhookPath(path) => self.seal_webhook_path(&path),
+            Action::Contact(change) => self.apply_contact_change(change),
             Action::EndSession { session, site, subject, until } => {
                 self.end_session(session, site, subject, until)
             }

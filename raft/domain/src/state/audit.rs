@@ -17,6 +17,7 @@ use crate::email::EmailResult;
 use crate::state::approval::ApprovalEvent;
 use crate::state::backups::BackupEvent;
 use crate::state::ca_rotation::CaEvent;
+use crate::state::contact::ContactEvent;
 use crate::state::controllers::EnforcementStatus;
 use crate::state::daily_task::DailyTask;
 use crate::state::drill::DrillName;
@@ -340,6 +341,7 @@ pub enum AuditEvent {
     RetentionHoldEnded,
     /// An erasure has found the person's name in these records of others.
     NotesErased(ErasedNotes),
+    Contact(ContactEvent),
 }
 
 /// What is done to many profiles.
@@ -390,7 +392,9 @@ impl AuditRecord {
     /// All users whom it concerns.
     pub fn subjects(&self) -> impl Iterator<Item = KeyedHash> + '_ {
         let people = match &self.event {
-            AuditEvent::ProfilesTaken { people, .. } | AuditEvent::PeopleReminded { people, .. } => {
+            AuditEvent::ProfilesTaken { people, .. }
+            | AuditEvent::PeopleReminded { people, .. }
+            | AuditEvent::Contact(ContactEvent::Recorded(people) | ContactEvent::Notified(people)) => {
                 people.as_slice()
             }
             _ => &[],

@@ -30,6 +30,7 @@ use crate::state::bulk_task::BulkTask;
 use crate::state::ca_rotation::RealmCas;
 use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::config_history::StoredRevision;
+use crate::state::contact::{ContactObjection, RecordedContact};
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
@@ -43,6 +44,7 @@ use crate::state::recent_events::{EventKind, RecentEvents};
 use crate::state::recovered_codes::CodeStatus;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
+use crate::state::vouching::VoucherRecord;
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
 use crate::types::document::JsonDocument;
@@ -160,6 +162,9 @@ pub enum CellKey {
     DomainHistorySince,
     RecentEvents(Option<KeyedHash>, EventKind),
     RecoveredCodes(KeyedHash),
+    Contact(KeyedHash),
+    ContactObjection(KeyedHash),
+    Voucher(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -259,6 +264,9 @@ pub enum StateCell {
     DomainHistorySince(Timestamp),
     RecentEvents(RecentEvents),
     RecoveredCodes(CodeStatus),
+    Contact(RecordedContact),
+    ContactObjection(ContactObjection),
+    Voucher(VoucherRecord),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

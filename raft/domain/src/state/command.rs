@@ -463,6 +463,7 @@ pub enum Action {
     QueuePromisedEmails(PromisedEmails),
     ReviewRecoveryCodes(Vec<(KeyedHash, CodeReview)>),
     SealWebhookPath(super::webhook::SealedWebhookPath),
+    Contact(super::contact::ContactChange),
 }
 
 impl Action {

@@ -5,9 +5,11 @@ use super::table::Index;
 use crate::authentication::credential::Credential;
 use crate::authentication::method_attempt::{FailureStreak, StreakKey};
 use crate::state::audit::{AuditEvent, AuditRecord};
+use crate::state::contact::RecordedContact;
 use crate::state::label::{Label, LabelKey};
 use crate::state::ticket::{Ticket, TicketState};
 use crate::types::ids::{CredentialId, KeyedHash, RequestId, TicketId};
+use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 use imbl::{OrdMap, OrdSet};
 use std::sync::Arc;
@@ -86,18 +88,44 @@ impl Index<StreakKey, FailureStreak> for StreaksByLength {
 /// How many credentials each generation of the data key seals.
 pub(super) type GenerationCounts = OrdMap<u32, u64>;
 
+fn count_in(counts: &mut GenerationCounts, content: &Sealed) {
+    if let Some(generation) = content.generation() {
+        *counts.entry(generation).or_default() += 1;
+    }
+}
+
+fn count_out(counts: &mut GenerationCounts, content: &Sealed) {
+    let Some(generation) = content.generation() else { return };
+    match counts.get_mut(&generation) {
+        Some(count @ 2..) => *count -= 1,
+        _ => drop(counts.remove(&generation)),
+    }
+}
+
 impl Index<(KeyedHash, CredentialId), Arc<Credential>> for GenerationCounts {
     fn add_row(&mut self, _: &(KeyedHash, CredentialId), credential: &Arc<Credential>) {
-        if let Some(generation) = credential.content.generation() {
-            *self.entry(generation).or_default() += 1;
-        }
+        count_in(self, &credential.content);
     }
 
     fn remove_row(&mut self, _: &(KeyedHash, CredentialId), credential: &Arc<Credential>) {
-        let Some(generation) = credential.content.generation() else { return };
-        match self.get_mut(&generation) {
-            Some(count @ 2..) => *count -= 1,
-            _ => drop(self.remove(&generation)),
-        }
+        count_out(self, &credential.content);
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct ContactIndex {
+    pub(super) generations: GenerationCounts,
+    pub(super) unnotified: OrdSet<KeyedHash>,
+}
+
+impl Index<KeyedHash, Arc<RecordedContact>> for ContactIndex {
+    fn add_row(&mut self, user: &KeyedHash, contact: &Arc<RecordedContact>) {
+        count_in(&mut self.generations, &contact.content);
+        self.unnotified.extend(contact.serves_from.is_none().then_some(*user));
+    }
+
+    fn remove_row(&mut self, user: &KeyedHash, contact: &Arc<RecordedContact>) {
+        count_out(&mut self.generations, &contact.content);
+        self.unnotified.remove(user);
     }
 }

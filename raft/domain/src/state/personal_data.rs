@@ -66,17 +66,18 @@ macro_rules! places {
 // The removal of the last method leaves a mark, so `Protection` comes after `Methods`.
 places! {
     Methods: Reach::From(Removal::Methods),
-        "Apps, passkeys, phone numbers and recovery codes", "until they are removed";
+        "Apps, passkeys, phone numbers, recovery codes and private email address", "until they are removed";
     Codes: Reach::From(Removal::Methods),
         "Passcode, link for a first password and emailed codes", "until they expire";
     Browsers: Reach::From(Removal::Methods),
         "Known browsers", "400 days";
     Profile: Reach::From(Removal::Registration),
-        "Security questions and private email address, in the directory", "until they are removed";
+        "Security questions and a private email address from before 0.6.0, in the directory", "until they are removed";
     PasswordHashes: Reach::From(Removal::Leaver),
         "Hashes of earlier passwords", "until newer passwords replace them";
     Notifications: Reach::From(Removal::Leaver),
         "Choice of notifications", "until it is removed";
+    Contact: Reach::From(Removal::Leaver), "Recorded contact", "until an import removes it";
     Invitation: Reach::OnceDeleted,
         "Invitation and registration period", "while the account exists; erase again after its deletion";
     Absence: Reach::From(Removal::Erasure),
@@ -92,7 +93,7 @@ places! {
     Mentions: Reach::From(Removal::Erasure),
         "Notes of other records that name the person", "for the history's retention period";
     Protection: Reach::OnceDeleted,
-        "Lockouts, objections, roles from an identity provider, and the record of having had a strong method",
+        "Lockouts, objections, vouching, roles from an identity provider, and the record of having had a strong method",
         "while the account exists; erase again after its deletion";
     Memberships: Reach::OnceDeleted,
         "The account's id among the last known members of groups",

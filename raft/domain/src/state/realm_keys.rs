@@ -112,7 +112,7 @@ pub struct SealedValue<'a> {
 }
 
 impl RealmState {
-    /// Every sealed value that can be sealed again, except credentials: they are too many to take one by one. A value
+    /// Every sealed value that can be sealed again, except credentials and contacts: they are too many to take one by one. A value
     /// in several revisions of the configuration occurs several times.
     pub fn sealed_values(&self) -> impl Iterator<Item = SealedValue<'_>> {
         let ca_keys = self.realm.iter().flat_map(move |realm| {
@@ -185,7 +185,9 @@ impl RealmState {
         for generation in distinct.into_iter().filter_map(Sealed::generation) {
             uses.entry(generation).or_default().to_reseal += 1;
         }
-        for (generation, credentials) in &self.credentials_by_generation {
+        for (generation, credentials) in
+            self.credentials_by_generation.iter().chain(&self.contact_index.generations)
+        {
             uses.entry(*generation).or_default().to_reseal += credentials;
         }
         let details = self.audit.values().filter_map(|record| record.detail.as_ref());

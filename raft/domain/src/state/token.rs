@@ -83,10 +83,12 @@ pub enum ApiScope {
     FirstPassword,
     /// Read reports, with the names of users and the details of the audit.
     Reports,
+    /// Record the contacts that personnel has for users. Known from feature level 12 on.
+    Contacts,
 }
 
 impl ApiScope {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Read,
         Self::Labels,
         Self::Config,
@@ -97,6 +99,7 @@ impl ApiScope {
         Self::Helpdesk,
         Self::FirstPassword,
         Self::Reports,
+        Self::Contacts,
     ];
 
     /// Its name in JSON and on the command line.
@@ -113,6 +116,7 @@ impl ApiScope {
             Self::Helpdesk => "helpdesk",
             Self::FirstPassword => "first-password",
             Self::Reports => "reports",
+            Self::Contacts => "contacts",
         }
     }
 }

@@ -139,7 +139,7 @@ fn stale_credentials_are_found_from_any_user_on_until_none_is_left() {
         realm.apply(0, Action::AddCredential { subject: user(number), credential }).unwrap();
     }
     let stale =
-        |realm: &Realm| -> Vec<_> { realm.state.stale_credentials(1, user(3)).map(|(of, _)| of).collect() };
+        |realm: &Realm| -> Vec<_> { realm.state.stale_credentials(1, user(3)).map(|(of, ..)| of).collect() };
     assert_eq!(stale(&realm), [3, 4, 1].map(user));
     realm.apply(1, Action::RemoveCredential { subject: user(4), id }).unwrap();
     let reseal = |number| {

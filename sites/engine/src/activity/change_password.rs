@@ -13,7 +13,7 @@ use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
 use crate::run::{ActivityState, NextStep, RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
-use crate::visitor::step_form::{Paragraph, StepForm};
+use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
@@ -63,6 +63,19 @@ impl ActivityHandler for ChangePassword {
         let Some(factors) = context.factors_for_change().await? else {
             return new_password::show(context, true, &rules, texts).await;
         };
+        if context.is_in_browser()
+            && context.can_start_registration()
+            && context.may_register_by_contact().await?
+        {
+            // The address is relative, since it depends on the entry point.
+            let link = StepField {
+                value: "start/register".to_owned(),
+                ..StepField::new("register", texts.text("usual-register"), InputKind::Link)
+            };
+            return Ok(StepForm::new("RegisterFirst", texts.text("contact-register-first"), texts)
+                .with_fields([link])
+                .with_buttons([]));
+        }
         let page = confirm::show(context, &factors).await?;
         Ok(page.with_note(Paragraph::muted([texts.text("methods-fewer-inside")])))
     }

@@ -1,4 +1,4 @@
-//! Checks and spends a passcode that the helpdesk or an administrator assigned.
+//! Checks and spends a passcode that the helpdesk, an administrator or a voucher got for the user.
 //!
 //! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
@@ -9,12 +9,14 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
+use crate::run::added_proof::AddedProof;
 use crate::run::{RunContext, RunSubject, StepResult, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRecord;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::PasscodeAuthentication;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -58,24 +60,46 @@ impl ActivityHandler for PasscodeAuthentication {
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let mut problems = FieldErrors::default();
-        let Ok(input) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-            let min_len = PasscodeText::MIN_LENGTH;
-            let max_len = PasscodeText::MAX_LENGTH;
-            problems
-                .add("passcode", MessageKey("not-a-passcode").with("least", min_len).with("most", max_len));
-            return Ok(StepResult::retry(problems));
-        };
-        let (source, secret) = resolve_passcode(context, &input).await?;
-        let to_action = |subject, secret| Action::SpendPasscode { subject, secret };
-        let result = spend_code(
+        let held_code = context.progress.held_code();
+        let (source, secret, method) =
+            match (held_code, PasscodeText::parse(form.text("passcode").unwrap_or(""))) {
+                (_, Ok(input)) => {
+                    let (source, secret) = resolve_passcode(context, &input).await?;
+                    (source, secret, input.guessable_method())
+                }
+                (Some(secret), Err(_)) => (PasscodeSource::Voucher, secret, None),
+                (None, Err(_)) => {
+                    let min_len = PasscodeText::MIN_LENGTH;
+                    let max_len = PasscodeText::MAX_LENGTH;
+                    problems.add(
+                        "passcode",
+                        MessageKey("not-a-passcode").with("least", min_len).with("most", max_len),
+                    );
+                    return Ok(StepResult::retry(problems));
+                }
+            };
+        let needs_more =
+            source == PasscodeSource::Voucher && context.location == Location::Outside && held_code.is_none();
+        let to_action: fn(_, _) -> _ = |subject, secret| Action::SpendPasscode { subject, secret };
+        let mut result = spend_code(
             context,
             "passcode",
             text::WRONG_PASSCODE,
             secret,
-            input.guessable_method(),
-            to_action,
+            method,
+            (!needs_more).then_some(to_action),
         )
         .await?;
+        if result.is_passed() && needs_more {
+            // A run has room for one added step.
+            if context.progress.added_proof.is_some() {
+                return Err(
+                    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("vouched-needs-more"))
+                );
+            }
+            let first_page = StepResult::stay(context.progress.activity_state.restarted());
+            return Ok(StepResult { added_proof: Some(AddedProof::BeforeCode(secret)), ..first_page });
+        }
         if result.is_passed() {
             if source == PasscodeSource::Administrator
                 && context.standing().await?.passcode_needs_password(context.config())
@@ -85,7 +109,7 @@ impl ActivityHandler for PasscodeAuthentication {
                 );
             }
             // The user may have become privileged after the assignment.
-            if source == PasscodeSource::Helpdesk {
+            if source != PasscodeSource::Administrator {
                 let status = context.standing().await?;
                 if status.may_be_privileged() {
                     let reason = if status.is_unknown() {
@@ -98,6 +122,7 @@ impl ActivityHandler for PasscodeAuthentication {
             }
             proof_basis::verify_after_proof(context).await?;
             private_address::drop_after_passcode(context).await?;
+            result.added_proof = held_code.map(|_| AddedProof::BeforeSpentCode);
         } else if let Some(from) = find_delay_end(context, &secret) {
             problems.add(
                 "passcode",
@@ -136,14 +161,20 @@ async fn resolve_passcode(
     let state = ports.request_state().await?;
     let now = ports.now();
     let stored = state.passcode(subject, now);
-    let admin_secret = passcodes::hash_passcode(ports, PasscodeSource::Administrator, subject, input)?;
-    let is_repeated =
-        matches!(state.stored_outcome(context.progress.spend_request_id(ports, admin_secret)?), Some(Ok(_)));
-    let (source, secret) = if is_repeated || stored.is_some_and(|stored| stored.matches(&admin_secret, now)) {
-        (PasscodeSource::Administrator, admin_secret)
-    } else {
-        (PasscodeSource::Helpdesk, passcodes::hash_passcode(ports, PasscodeSource::Helpdesk, subject, input)?)
-    };
+    let hash =
+        |source| passcodes::hash_passcode(ports, source, subject, input).map(|secret| (source, secret));
+    let (mut source, mut secret) = hash(PasscodeSource::Helpdesk)?;
+    for other in [hash(PasscodeSource::Administrator)?, hash(PasscodeSource::Voucher)?] {
+        let is_repeated =
+            matches!(state.stored_outcome(context.progress.spend_request_id(ports, other.1)?), Some(Ok(_)));
+        // Also during its delay.
+        if is_repeated
+            || stored
+                .is_some_and(|stored| stored.matches(&other.1, now.max(stored.valid_from.unwrap_or(now))))
+        {
+            (source, secret) = other;
+        }
+    }
     let has_ended = matches!(
         (&context.progress.subject, stored),
         (RunSubject::User { basis: Some(basis), .. }, Some(stored)) if !stored.is_valid_for(basis.password)

@@ -11,6 +11,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods;
+use crate::methods::choice::is_contact;
 use crate::methods::factor_status::FactorStatus;
 use crate::run::{ActivityState, RunContext, RunProgress, StepResult};
 use crate::visitor::FormData;
@@ -72,6 +73,8 @@ impl ActivityHandler for AuthenticationMethods {
         };
         if has_passed {
             form.text.insert(0, texts.text("methods-another-lead").into());
+        } else if context.progress.held_code().is_some() {
+            form.text.insert(0, texts.text("vouched-needs-more").into());
         } else if self.needs.missing_count(&[]) > 1 {
             let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
             let needed = match self.needs.passkey_suffices && has_passkey {
@@ -80,7 +83,8 @@ impl ActivityHandler for AuthenticationMethods {
             };
             form.text.push(texts.format(&needed.with("count", self.needs.missing_count(&[]))).into());
         }
-        let advice = context.progress.has_outside_rules.then(|| texts.text("methods-fewer-inside"));
+        let advice = (context.progress.has_outside_rules && context.progress.held_code().is_none())
+            .then(|| texts.text("methods-fewer-inside"));
         Ok(form
             .with_fields(advice.map(|advice| StepField::new(StepForm::HELP_NOTE, advice, InputKind::Note))))
     }
@@ -287,6 +291,7 @@ fn choice_field(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &
         let label = match method {
             AuthenticationMethod::Questions(_) => texts.text("method-questions"),
             AuthenticationMethod::Password(_) => texts.text("method-password"),
+            AuthenticationMethod::MailCode(_) if is_contact(method) => texts.text("method-contact"),
             AuthenticationMethod::MailCode(_) => texts.text("method-mail-code"),
             AuthenticationMethod::Factor(factor) => methods::method_for(factor, factors).ok()?.label(texts),
         };

@@ -8,7 +8,7 @@
 
 use super::answer_questions::{audit_rewritten_profile, load_profile};
 use super::one_time_code::spend_code;
-use super::{ActivityHandler, PreviewContext};
+use super::{ActivityHandler, PreviewContext, contact_code};
 use crate::attempt::limits;
 use crate::configuration::settings::{Setting, SettingInput, SettingOption, option, setting};
 use crate::error::AppError;
@@ -33,7 +33,7 @@ use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::sealed::KeyPurpose;
 use zeroize::Zeroizing;
 
@@ -88,6 +88,7 @@ impl ActivityHandler for EmailCodeAuthentication {
     fn effect(&self, record: &UserRecord) -> Option<String> {
         let to = match self.to {
             CodeAddress::Directory => record.email.as_ref()?.to_string(),
+            CodeAddress::RecordedContact => "the recorded contact".to_owned(),
             CodeAddress::Private => "the private address".to_owned(),
             CodeAddress::PrivateOrDirectory => {
                 "the private address, or to the address in the directory if there is none".to_owned()
@@ -102,6 +103,9 @@ impl ActivityHandler for EmailCodeAuthentication {
         _: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
+        if self.to == CodeAddress::RecordedContact {
+            return contact_code::show(context, *self, texts).await;
+        }
         let to = describe_address(context, self.to).await?;
         let state = &context.progress.activity_state;
         // A second method is offered only to users who have it.
@@ -121,6 +125,9 @@ impl ActivityHandler for EmailCodeAuthentication {
             let mut problems = FieldErrors::default();
             problems.add("", text::NO_CODE_SENT);
             return Ok(StepResult::retry(problems));
+        }
+        if self.to == CodeAddress::RecordedContact {
+            return Box::pin(contact_code::submit(context, *self, form)).await;
         }
         let (private, is_rewritten) = find_private_address(context, self.to).await?;
         let purpose = CodePurpose::Identity(self.to, private.as_ref());
@@ -142,15 +149,28 @@ impl ActivityHandler for EmailCodeAuthentication {
         Ok(StepResult::stay(ActivityState { code_sent: true, ..state.clone() }))
     }
 
+    fn automatic_form(&self, state: &ActivityState) -> Option<FormData> {
+        (self.to == CodeAddress::RecordedContact && !state.code_sent)
+            .then(|| FormData::default().with_field(SEND_BUTTON, Some("on".to_owned())))
+    }
+
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        let (private, _) = find_private_address(context, self.to).await?;
-        let has_address = !context.is_suspended(&address_id(private.as_ref()))
-            && find_recipient(context, self.to, private).await?.is_some();
-        Ok((!has_address).then_some(match self.to {
+        let obstacle = match self.to {
             CodeAddress::Directory => "The directory has no address for a code.",
             CodeAddress::Private => "The user has no private address for a code.",
             CodeAddress::PrivateOrDirectory => "The user has no address for a code.",
-        }))
+            CodeAddress::RecordedContact => {
+                return Ok(context
+                    .serving_contact()
+                    .await?
+                    .is_none()
+                    .then_some("No recorded contact serves the user."));
+            }
+        };
+        let (private, _) = find_private_address(context, self.to).await?;
+        let has_address = !context.is_suspended(&address_id(private.as_ref()))
+            && find_recipient(context, self.to, private).await?.is_some();
+        Ok((!has_address).then_some(obstacle))
     }
 }
 
@@ -165,6 +185,8 @@ pub(super) enum CodePurpose<'a> {
     Identity(CodeAddress, Option<&'a EmailAddress>),
     /// That this address belongs to the user.
     Address(&'a EmailAddress),
+    /// The user's identity, while this is their recorded contact.
+    Contact(CredentialId),
 }
 
 impl CodePurpose<'_> {
@@ -174,7 +196,10 @@ impl CodePurpose<'_> {
         let to_text = |private: Option<&EmailAddress>| private.map(ToString::to_string).unwrap_or_default();
         match self {
             Self::Identity(CodeAddress::Directory, _) => String::new(),
-            Self::Identity(CodeAddress::Private, private) => format!(" private {}", to_text(private)),
+            Self::Contact(id) => format!(" contact {id}"),
+            Self::Identity(CodeAddress::Private | CodeAddress::RecordedContact, private) => {
+                format!(" private {}", to_text(private))
+            }
             Self::Identity(CodeAddress::PrivateOrDirectory, private) => {
                 format!(" private or directory {}", to_text(private))
             }
@@ -184,7 +209,7 @@ impl CodePurpose<'_> {
 
     fn template(self) -> EmailTemplate {
         match self {
-            Self::Identity(..) => EmailTemplate::OneTimeCode,
+            Self::Identity(..) | Self::Contact(_) => EmailTemplate::OneTimeCode,
             Self::Address(_) => EmailTemplate::AddressCode,
         }
     }
@@ -209,7 +234,7 @@ pub(super) fn lifetime_minutes(settings: EmailCodeAuthentication) -> u64 {
     settings.life.0.div_ceil(60_000)
 }
 
-fn build_form(
+pub(super) fn build_form(
     to: &Message,
     sent_to: Option<MessageKey>,
     digits: u8,
@@ -256,7 +281,7 @@ fn lifetime_text(minutes: u64, texts: &Texts) -> String {
 /// Describes where a code goes, if that may be a private address. Every visitor gets the same text.
 fn private_address_label(to: CodeAddress) -> Option<Message> {
     match to {
-        CodeAddress::Directory => None,
+        CodeAddress::Directory | CodeAddress::RecordedContact => None,
         CodeAddress::Private => Some(MessageKey("code-to-private").into()),
         CodeAddress::PrivateOrDirectory => Some(MessageKey("code-to-private-or-other").into()),
     }
@@ -287,16 +312,17 @@ pub(super) async fn send_code(
     settings: EmailCodeAuthentication,
     purpose: CodePurpose<'_>,
     to: Option<(&UserRecord, &EmailAddress)>,
-) -> Result<Result<(), FieldErrors>, AppError> {
+) -> Result<Result<EmailCodeText, FieldErrors>, AppError> {
     let ports = &context.app.ports;
     let subject = context.subject();
     limits::count_step(ports, context.origin, context.progress.run).await?;
-    let servers = context.config().general.email.as_ref().ok_or_else(task_changed_error)?;
+    let servers = context.config().general.email.as_ref().ok_or_else(task_changed_error);
     let mut random = [0; 16];
     ports.entropy.fill(&mut random);
     let code = EmailCodeText::from_random(random, settings.digits);
     let email = match to {
         Some((record, address)) => {
+            let servers = servers?;
             let language = context.progress.language.as_ref();
             let recipient = notify::EmailRecipient {
                 record,
@@ -316,7 +342,8 @@ pub(super) async fn send_code(
                 &code,
             )?)
         }
-        None => None,
+        None if matches!(purpose, CodePurpose::Contact(_)) => None,
+        None => servers.map(|_| None)?,
     };
     let secret = hash_code(context, &code, purpose)?;
     let new = Box::new(NewEmailCode { subject, secret, life: settings.life, mail: email });
@@ -327,7 +354,7 @@ pub(super) async fn send_code(
         Action::SendMailCode
     };
     match ports.commit_with_detail(Actor::Anonymous, send(new), detail).await {
-        Ok(_) => Ok(Ok(())),
+        Ok(_) => Ok(Ok(code)),
         Err(error) if error.code == ErrorCode::Locked => {
             let mut problems = FieldErrors::default();
             problems.add("", text::too_many_codes(error.until.map(|until| until.since(ports.now()))));
@@ -349,12 +376,13 @@ pub(super) async fn verify_code(
         problems.add("code", text::malformed_code(settings.digits));
         return Ok(StepResult::retry(problems));
     };
-    let to_action = match context.has_private_message_quota() {
+    let to_action: fn(_, _) -> _ = match context.has_private_message_quota() {
         true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },
         false => |subject, secret| Action::SpendMailCode { subject, secret },
     };
     let code = hash_code(context, &input, purpose)?;
-    spend_code(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), to_action).await
+    spend_code(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), Some(to_action))
+        .await
 }
 
 /// The keyed hash under which a code is stored. The same digits give another hash in another run.
@@ -405,7 +433,7 @@ async fn find_recipient(
     let Some(user) = context.user() else { return Ok(None) };
     let record = context.open_directory(user).await?.read_user(user).await?;
     let address = match to {
-        CodeAddress::Private => private,
+        CodeAddress::Private | CodeAddress::RecordedContact => private,
         CodeAddress::Directory | CodeAddress::PrivateOrDirectory => {
             private.or_else(|| notify::email_address(&record))
         }

@@ -18,15 +18,15 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 
-/// Spends the code with the hash `code`. `to_action` builds the action from the user's key and that hash. If the code is not
-/// valid, `field` gets the message `error_message`.
+/// Spends the code with the hash `code`. `to_action` builds the action from the user's key and that hash; without it the
+/// user's passcode is only checked. If the code is not valid, `field` gets the message `error_message`.
 pub(super) async fn spend_code(
     context: &RunContext<'_>,
     field: &'static str,
     error_message: MessageKey,
     code: KeyedHash,
     method: Option<GuessableMethod>,
-    to_action: fn(KeyedHash, KeyedHash) -> Action,
+    to_action: Option<fn(KeyedHash, KeyedHash) -> Action>,
 ) -> Result<StepResult, AppError> {
     let ports = &context.app.ports;
     let request = context.progress.spend_request_id(ports, code)?;
@@ -38,12 +38,18 @@ pub(super) async fn spend_code(
     };
     let policy = context.policy()?;
     let attempt = count_attempt(context, method, [code.to_string().as_str()]).await?;
-    let action = to_action(context.subject(), attempt.admit(Some(code)).unwrap_or(KeyedHash([0; 32])));
+    let code_to_try = attempt.admit(Some(code)).unwrap_or(KeyedHash([0; 32]));
     let spent = !has_lost_basis(context, code).await?
-        && match ports.commit_with_id(request, Actor::Anonymous, action, None).await {
-            Ok(_) => true,
-            Err(error) if error.code == ErrorCode::TokenInvalid => false,
-            Err(error) => return Err(error),
+        && match to_action {
+            Some(to_action) => match ports
+                .commit_with_id(request, Actor::Anonymous, to_action(context.subject(), code_to_try), None)
+                .await
+            {
+                Ok(_) => true,
+                Err(error) if error.code == ErrorCode::TokenInvalid => false,
+                Err(error) => return Err(error),
+            },
+            None => is_passcode(context, code_to_try),
         };
     let is_correct = spent && context.user().is_some();
     let kind =
@@ -68,11 +74,18 @@ pub(super) async fn spend_code(
 async fn has_lost_basis(context: &RunContext<'_>, code: KeyedHash) -> Result<bool, AppError> {
     let ports = &context.app.ports;
     let state = ports.consensus.local_state();
-    let is_passcode = state
-        .passcode(context.subject(), ports.now())
-        .is_some_and(|stored| stored.matches(&code, ports.now()));
-    Ok(is_passcode
+    Ok(is_passcode(context, code)
         && context.user().is_some()
         && !grants::stored_grant_holds(ports, &state, GrantKind::Passcode, &context.read_account().await?)
             .await?)
+}
+
+fn is_passcode(context: &RunContext<'_>, code: KeyedHash) -> bool {
+    let ports = &context.app.ports;
+    let now = ports.now();
+    ports
+        .consensus
+        .local_state()
+        .passcode(context.subject(), now)
+        .is_some_and(|stored| stored.matches(&code, now))
 }

@@ -15,7 +15,8 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::profiles::profile_store;
-use crate::run::{ActivityState, RunContext, StepResult, remove_email_separately};
+use crate::run::{ActivityState, RunContext, StepResult};
+use crate::users::own_domains::OwnDomains;
 use crate::users::private_address::{PrivateAddress, is_work_address};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
@@ -23,7 +24,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{EmailAddress, ParseEmailAddressError};
 use passquorum_domain::policy::workflow::{EmailCodeAuthentication, RegisterPrivateAddress};
-use passquorum_domain::state::ticket::TicketKind;
+
 use passquorum_domain::types::error_code::ErrorCode;
 use store::{AddressStore, is_guarded, remove_credential};
 
@@ -200,10 +201,13 @@ async fn submit_address(
     let record = context.read_account().await?;
     let mut problems = FieldErrors::default();
     let input = form.text(ADDRESS_FIELD).unwrap_or("");
-    let Some(address) = problems.check(ADDRESS_FIELD, parse_private_address(context, input)) else {
+    let Some(address) = problems.check(ADDRESS_FIELD, parse_address(input)) else {
         return Ok(StepResult::retry(problems));
     };
-    if is_work_address(&*context.open_directory(&record.user).await?, &record, &address).await? {
+    // A user who has forgotten their password probably cannot read email in the organisation's own domains.
+    if is_work_address(&*context.open_directory(&record.user).await?, &record, &address).await?
+        || OwnDomains::read(&context.app.ports, context.config()).await.contains(&address)
+    {
         problems.add(ADDRESS_FIELD, text::NOT_A_PRIVATE_ADDRESS);
         return Ok(StepResult::retry(problems));
     }
@@ -230,16 +234,15 @@ async fn may_keep(context: &RunContext<'_>, settings: &RegisterPrivateAddress) -
 
 /// Removes the address of a user who has just used a passcode: an attacker who had taken the account over may have registered it.
 pub(super) async fn drop_after_passcode(context: &RunContext<'_>) -> Result<(), AppError> {
-    let Some(former) = current_address(context).await? else { return Ok(()) };
+    if current_address(context).await?.is_none() {
+        return Ok(());
+    }
     let GuardDecision::Granted(permit) = context.authorize_by_passcode().await? else {
         return Err(AppError::new(ErrorCode::Forbidden));
     };
     match AddressStore::read(context).await? {
         AddressStore::Credential => remove_credential(context, &permit).await,
-        AddressStore::Profile(profile) => {
-            let work = profile.prepare_write(context, permit, None)?;
-            remove_email_separately(context, former.address, TicketKind::WritePrivateAddress, work).await
-        }
+        AddressStore::Profile(profile) => profile.remove_address(context, permit).await,
     }
 }
 
@@ -248,23 +251,14 @@ async fn finish_unchanged(context: &RunContext<'_>) -> Result<StepResult, AppErr
     hooks::execute(context, Box::pin(async { Ok(StepResult::changed()) })).await
 }
 
-/// Parses the typed address. Refuses the organisation's own email domains: a user who has forgotten their password
-/// probably cannot read email there.
-fn parse_private_address(context: &RunContext<'_>, input: &str) -> Result<EmailAddress, MessageKey> {
+fn parse_address(input: &str) -> Result<EmailAddress, MessageKey> {
     if input.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
-    let address: EmailAddress = input.parse().map_err(|error| match error {
+    input.parse().map_err(|error| match error {
         ParseEmailAddressError::Malformed => text::NOT_AN_ADDRESS,
         ParseEmailAddressError::InternationalDomain => text::INTERNATIONAL_DOMAIN,
-    })?;
-    let sender = context.config().general.email.as_ref().map(|email| &email.sender);
-    let policy_sender =
-        context.config().policy(context.progress.policy).and_then(|policy| policy.email.sender.as_ref());
-    if sender.into_iter().chain(policy_sender).any(|internal| internal.shares_domain(&address)) {
-        return Err(text::NOT_A_PRIVATE_ADDRESS);
-    }
-    Ok(address)
+    })
 }
 
 async fn send_code(
@@ -276,7 +270,7 @@ async fn send_code(
     let purpose = CodePurpose::Address(&address);
     let sent = email_code::send_code(context, code, purpose, Some((record, &address))).await?;
     Ok(match sent {
-        Ok(()) => {
+        Ok(_) => {
             let state = ActivityState { code_sent: true, address: Some(address), ..ActivityState::default() };
             StepResult::stay(state)
         }

@@ -6,6 +6,7 @@ use passquorum_domain::ports::Vault;
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, FlatRecord, ProfileTask, Site};
+use passquorum_domain::state::contact::ContactEvent;
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -231,6 +232,15 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::BulkTaskStopped(task) => format!("Bulk task {task} stopped"),
         AuditEvent::BulkTaskEnded { task, failed } => {
             format!("Bulk task {task} ended, {failed} users with a problem")
+        }
+        AuditEvent::Contact(ContactEvent::Recorded(people)) => {
+            format!("Recorded contacts of {} users changed", people.len())
+        }
+        AuditEvent::Contact(ContactEvent::Notified(people)) => {
+            format!("Waiting time of {} recorded contacts begun", people.len())
+        }
+        AuditEvent::Contact(ContactEvent::Suspended) => {
+            "Objected to the recorded contact, which is suspended".to_owned()
         }
         AuditEvent::ObjectionCleared => "Objection cleared: no method is suspended any more".to_owned(),
         AuditEvent::Objected { until: Timestamp(0) } => {

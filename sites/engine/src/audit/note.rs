@@ -56,6 +56,7 @@ pub(crate) fn describe_methods(methods: &BTreeSet<MethodId>, other: Option<&str>
         MethodId::Answers => "security questions".to_owned(),
         MethodId::PrivateAddress => "private email".to_owned(),
         MethodId::WorkAddress => "work email".to_owned(),
+        MethodId::RecordedContact => "recorded contact".to_owned(),
     });
     let names: Vec<_> = names.chain(other.map(str::to_owned)).collect();
     (!names.is_empty()).then(|| format!("verified by {}", names.join(" and ")))

@@ -31,6 +31,8 @@ const CLOSED_OUTSIDE_NOTE: &str =
 const CHANGE_OUTSIDE_NOTE: &str = "Outside the company network, the password alone changes the password. The safeguard change-needs-method stops that.";
 const APPROVER_NOTE: &str = "An approver's stolen password is enough to approve. Require a second factor from administrators and operators, and a temporary access code to register it. If a manager can register with the password alone, so can an attacker, who can approve seven days later.";
 
+const VOUCHER_NOTE: &str = "A dishonest manager or deputy can take an account. The user gets an email that names the voucher, but users without an email address are not told.";
+
 /// Something of the user's, or of the organisation's, that an attacker may get hold of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -49,6 +51,10 @@ pub enum AttackAsset {
     SecondPerson,
     /// Only the password of such a person.
     ApproverPassword,
+    /// The private address or number that personnel has recorded.
+    RecordedContact,
+    /// The user's manager, or a deputy.
+    Voucher,
     /// A computer that counts as inside. A way without it works from outside.
     InsideAccess,
 }
@@ -67,7 +73,7 @@ impl AttackAsset {
     ];
 
     /// Those that can matter under this policy. Each one doubles the search.
-    fn relevant_to(policy: &ManagementPolicy) -> Vec<Self> {
+    fn relevant_to(config: &RealmConfig, policy: &ManagementPolicy) -> Vec<Self> {
         let safeguards = &policy.safeguards;
         let mut assets = Self::COMMON.to_vec();
         if !safeguards.approvers.is_empty() {
@@ -75,7 +81,11 @@ impl AttackAsset {
         }
         // A manager may have another policy, with its own rules by location.
         let has_managers = safeguards.approvers.contains(&ApproverKind::Manager);
-        assets.extend((safeguards.has_location_rules() || has_managers).then_some(Self::InsideAccess));
+        let has_location_rules = safeguards.has_location_rules() || policy.allows_vouching();
+        assets
+            .extend((has_location_rules && config.reaches_contacts(policy)).then_some(Self::RecordedContact));
+        assets.extend(policy.allows_vouching().then_some(Self::Voucher));
+        assets.extend((has_location_rules || has_managers).then_some(Self::InsideAccess));
         assets
     }
 
@@ -87,12 +97,13 @@ impl AttackAsset {
     fn cost(self) -> u32 {
         match self {
             Self::Password | Self::Answers | Self::ApproverPassword | Self::InsideAccess => 1,
-            Self::Mailbox | Self::PhoneNumber => 2,
+            Self::Mailbox | Self::PhoneNumber | Self::RecordedContact => 2,
             Self::RecoveryCodes
             | Self::OutsideAccount
             | Self::Device
             | Self::Operator
             | Self::PolicyAdministrator
+            | Self::Voucher
             | Self::SecondPerson => 3,
         }
     }
@@ -110,6 +121,8 @@ impl AttackAsset {
             Self::PolicyAdministrator => "one policy administrator",
             Self::SecondPerson => "a second person",
             Self::ApproverPassword => "the password of an approver",
+            Self::RecordedContact => "the recorded contact",
+            Self::Voucher => "one voucher",
             Self::InsideAccess => "access to the company network",
         }
     }
@@ -243,6 +256,9 @@ impl PolicyAudit {
             );
         }
         sentences.extend(matters(AttackAsset::ApproverPassword).then(|| APPROVER_NOTE.to_owned()));
+        sentences.extend(
+            paths().any(|path| path.needs.contains(&AttackAsset::Voucher)).then(|| VOUCHER_NOTE.to_owned()),
+        );
         if matters(AttackAsset::InsideAccess)
             && paths().all(|path| path.needs.iter().ne([&AttackAsset::Password]))
         {
@@ -366,7 +382,7 @@ impl<'c> AttackPathAnalysis<'c> {
 
     fn direct_paths(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
         let Self { config, now, .. } = *self;
-        let assets = self.assets.clone().unwrap_or_else(|| AttackAsset::relevant_to(policy));
+        let assets = self.assets.clone().unwrap_or_else(|| AttackAsset::relevant_to(config, policy));
         let compute = || {
             let workflows = attack::plan_workflows(config, policy, now);
             let call_methods = config.any_one_method(policy, now).filter(|_| policy.verifies_by_number());

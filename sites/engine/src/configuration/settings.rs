@@ -144,7 +144,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             policy::GUESS_LIMIT_SETTINGS,
             policy::LOCATION_SETTINGS,
             policy::IMPOSTOR_SETTINGS,
-            &[policy::PROTECTED_GROUPS],
+            &[policy::VOUCHING, policy::DEPUTIES, policy::PROTECTED_GROUPS],
         ],
     ),
     section(

@@ -64,6 +64,7 @@ impl RegistrationNeed {
         policy: &ManagementPolicy,
         kind: ProfileNoticeKind,
         deadline: Option<Date>,
+        has_contact: bool,
         now: Timestamp,
     ) -> Option<ReminderText> {
         let template = match (self.gap, kind) {
@@ -79,7 +80,8 @@ impl RegistrationNeed {
             _ if self.gap == ProfileGap::Outdated => (None, None),
             FactorStatus::Available(_) => (Some(EmailParameter::HasMethod), None),
             FactorStatus::NeverHad if !needs_passcode => (
-                policy.safeguards.registration_inside_only.then_some(EmailParameter::InsideOnly),
+                (policy.safeguards.registration_inside_only && !has_contact)
+                    .then_some(EmailParameter::InsideOnly),
                 deadline.map(Date::last_minute),
             ),
             FactorStatus::Lost if self.reopened_until.is_some() => {

@@ -3,7 +3,10 @@
 //! The list of a domain only shows by its dates which users may be due. Each of them is then looked up as on the Self-Service site: which
 //! policy serves them, whether a group excludes them, and what their profile lacks.
 
+use super::DailyTasks;
 use super::invitation_text::RegistrationNeed;
+use crate::contacts;
+use crate::contacts::messages::ContactSender;
 use crate::error::AppError;
 use crate::notify::ReminderText;
 use crate::passwords::age;
@@ -152,17 +155,18 @@ fn may_be_due(config: &RealmConfig, task: DailyTask, run: &TaskRun, at: Timestam
 
 /// Checks one user, and writes the email if it is due.
 pub(super) async fn check_user(
-    ports: &Ports,
+    tasks: &DailyTasks,
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
     work: UserWork,
 ) -> Result<ReminderOutcome, AppError> {
+    let ports = &tasks.ports;
     let candidate = match work {
         UserWork::Check(candidate) => candidate,
         UserWork::Record(_, invitation) => return Ok(ReminderOutcome::Skipped(Some(invitation))),
     };
-    match users::share_reads(prepare_reminder(ports, task, connection, run, &candidate)).await {
+    match users::share_reads(prepare_reminder(tasks, task, connection, run, &candidate)).await {
         // Without a record, every run would look the user up again.
         Ok(ReminderOutcome::NotDue) if run.records_invitations() => {
             let stored = resumed_invitation(ports, candidate.subject);
@@ -217,12 +221,13 @@ impl From<AppError> for ReminderError {
 }
 
 async fn prepare_reminder(
-    ports: &Ports,
+    tasks: &DailyTasks,
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
     candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, ReminderError> {
+    let ports = &tasks.ports;
     let Some(config) = ports.local_config() else { return Ok(ReminderOutcome::NotDue) };
     let Some(settings) = &config.general.email else { return Ok(ReminderOutcome::Skipped(None)) };
     let user = UserRef { connection, guid: candidate.guid, dc: String::new() };
@@ -257,6 +262,7 @@ async fn prepare_reminder(
     let subject = candidate.subject;
     let now = ports.now();
     let is_subscribed = notify::receives_reminders(ports, policy, subject);
+    let mut contact = None;
     let (text, if_sent, if_unreachable) = if matches!(task, DailyTask::Registration(_)) {
         let profile = profile_store::read(ports, &*matched.directory, &record.user).await?;
         let staff_factors = assessment.standing.second_factors(&config);
@@ -279,7 +285,10 @@ async fn prepare_reminder(
             run.records_invitations().then(|| next_invitation(run, stored, kind, is_sent, now))
         });
         let deadline = Invitation::deadline(if_sent, &policy.safeguards);
-        (need.choose_text(policy, kind, deadline, now), if_sent, if_unreachable)
+        contact = contacts::find_serving(ports, &config, policy, &record.user)
+            .await
+            .map_err(ReminderError::User)?;
+        (need.choose_text(policy, kind, deadline, contact.is_some(), now), if_sent, if_unreachable)
     } else {
         let policy_expiry = if candidate.can_age {
             age::policy_expiries(ports, &config, matched).await?.enforced
@@ -305,14 +314,27 @@ async fn prepare_reminder(
     let Some(text) = text.filter(|_| is_subscribed) else {
         return Ok(ReminderOutcome::Skipped(if_unreachable));
     };
-    let Some(to) = notify::email_address(record) else {
+    let to = notify::email_address(record);
+    if to.is_none() && contact.is_none() {
         return Ok(ReminderOutcome::NoAddress(if_unreachable));
-    };
+    }
     let id = task.email_id(run.plan.number, subject);
     let language = notify::preferred_language(ports, matched, Some(policy)).await?;
+    if let Some((_, contact)) = contact {
+        let sender = ContactSender {
+            ports,
+            tokens: &tasks.provider_tokens,
+            config: &config,
+            policy,
+            subject,
+            language: language.as_ref(),
+        };
+        Box::pin(sender.invite(&contact, record, text, id)).await?;
+    }
+    let Some(to) = to else { return Ok(ReminderOutcome::Skipped(if_sent)) };
     let recipient =
         notify::EmailRecipient { record, policy: policy.id, address: to, language: language.as_ref() };
-    let content = notify::compose_reminder(ports, settings, recipient, id, text)?;
+    let content = notify::compose_reminder(ports, settings, recipient, id, text, None)?;
     let not_after = now.plus(QueuedEmail::MAX_LIFETIME).min(text.expires.unwrap_or(NEVER));
     Ok(ReminderOutcome::Due(TaskEmail { subject, content, not_after }, if_sent))
 }

@@ -190,7 +190,8 @@ pub async fn send_link(
             .with("link", factors::ProviderParameter::Code.as_str().to_owned());
         let message = TextMessage { secret: link, message, texts: app.texts_in(options.language.as_ref()) };
         let exchanges = ExchangeRunner { ports, subject, actor: sender.actor.clone(), note, until };
-        let send_result = send_text(app, &exchanges, ExchangeId(id), provider, number, message).await;
+        let send_result =
+            send_text(&app.provider_tokens, &exchanges, ExchangeId(id), provider, number, message).await;
         withdraw_if_unsent(ports, &sender, subject, send_result).await?;
     }
     Ok(SentLink { account: record.account.clone(), to: options.address(), valid_from, valid_until })

@@ -4,7 +4,7 @@ use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
 use super::staff_approvers::{ApproverSearch, StaffApprover};
-use crate::approvals::{self, ApprovalDetails, MANAGER_PATH};
+use crate::approvals::{self, ApprovalDetails};
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
@@ -13,6 +13,7 @@ use crate::locale::{Message, MessageKey};
 use crate::methods::{credential_kind, grants};
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
+use crate::self_service::tasks::ManagerTask;
 use crate::users::{self, DirectoryMatch};
 use crate::visitor::FormData;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -154,7 +155,7 @@ async fn compose_email(
     let Some(to) = notify::email_address(&manager.record) else { return Ok(None) };
     let language = notify::preferred_language(ports, manager, Some(&user.policy)).await?;
     let values = notify::user_parameters(ports, &user.record, "")
-        .with(EmailParameter::Link, &notify::link_url(ports, &user.policy, MANAGER_PATH))
+        .with(EmailParameter::Link, &notify::link_url(ports, &user.policy, &ManagerTask::Approve.path()))
         .with_time(EmailParameter::Expires, ports.now().plus(Approval::PENDING_LIFETIME));
     let draft = EmailDraft {
         template: EmailTemplate::ApprovalRequest,

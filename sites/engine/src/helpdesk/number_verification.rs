@@ -73,7 +73,8 @@ pub(super) async fn begin(context: &OperatorContext, form: &FormData, user: Pers
         terms: calls::seal(ports, user.subject, &terms)?,
     };
     let step = GrantStep::Call(CallStep::Open(Box::new(request)));
-    commit(context, &user, step.into_action(user.basis.clone())).await?;
+    let detail = Some(ports.seal_detail(&terms.audit_note)?);
+    ports.commit_with_detail(context.staff.actor(), step.into_action(user.basis.clone()), detail).await?;
     Ok((context.resolve_user(form).await?, TaskReport::default()))
 }
 
@@ -108,16 +109,14 @@ async fn commit_grant(submission: &TaskSubmission<'_>, grant: CallGrant) -> Resu
     let CallStatus::Confirmed { run: Some(run), .. } = submission.user.call else {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(CALL_ENDED));
     };
-    commit(
-        submission.context,
-        submission.user,
-        Action::Call(submission.user.subject, CallStep::Grant { run, grant }),
-    )
-    .await
-}
-
-async fn commit(context: &OperatorContext, user: &PersonStatus, action: Action) -> Result<(), AppError> {
+    let TaskSubmission { context, user, .. } = submission;
     let ports = &context.app.ports;
-    let detail = Some(ports.seal_detail(&context.audit_note(user))?);
-    ports.commit_with_detail(context.staff.actor(), action, detail).await.map(drop)
+    // A passcode has the cause in its own record.
+    let detail = if grant == CallGrant::Password {
+        submission.seal_with_cause(false)?
+    } else {
+        ports.seal_detail(&context.audit_note(user))?
+    };
+    let action = Action::Call(user.subject, CallStep::Grant { run, grant });
+    ports.commit_with_detail(context.staff.actor(), action, Some(detail)).await.map(drop)
 }

@@ -33,6 +33,7 @@ fn outside_method_name(method: &MethodId) -> Option<Message> {
     match method {
         MethodId::DirectoryNumber => Some(MessageKey("credential-phone").into()),
         MethodId::WorkAddress => Some(MessageKey("off-email-code").into()),
+        MethodId::RecordedContact => Some(MessageKey("contact-name").into()),
         MethodId::External(factor) => Some(factor.clone().into()),
         MethodId::Credential(..) | MethodId::Answers | MethodId::PrivateAddress => None,
     }

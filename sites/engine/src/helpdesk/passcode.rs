@@ -20,9 +20,6 @@ use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 
-/// How long a passcode is valid, unless the operator chooses another time.
-const DEFAULT_VALIDITY_HOURS: u64 = 24;
-
 impl PersonStatus {
     /// When the user's passcode works, if they have one.
     pub fn passcode_validity(&self) -> Option<Message> {
@@ -42,7 +39,7 @@ impl PersonStatus {
     }
 
     pub fn default_passcode_hours(&self) -> u64 {
-        self.policy.helpdesk.passcode_hours.map_or(DEFAULT_VALIDITY_HOURS, u64::from)
+        passcodes::default_hours(&self.policy)
     }
 
     pub fn max_passcode_hours(&self) -> u64 {
@@ -122,7 +119,7 @@ pub(crate) async fn assign(
     let step = GrantStep::Passcode(Box::new(HelpdeskPasscode {
         subject,
         secret: passcode.secret,
-        delay: delivery::delay(ports, user),
+        delay: passcodes::delay(ports, &user.policy),
         lifetime,
         password: PasswordDate { set: user.record.password_set },
         is_approved: user.is_approved(),

@@ -56,7 +56,7 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
     }
     let ports = &context.app.ports;
     let actor = context.staff.actor();
-    let detail = Some(ports.seal_detail(&context.audit_note(user))?);
+    let detail = Some(submission.seal_with_cause(true)?);
     let emails = submission.compose_emails("Helpdesk: unlock profile", EmailTemplate::LockLifted, None).await;
     match promise::commit(ports, &actor, Action::LiftLock(user.subject), detail, emails).await {
         Ok(_) => Ok(MessageKey("lock-lifted").into()),
@@ -238,6 +238,14 @@ impl TaskSubmission<'_> {
             notification.with_methods(user.basis.user.methods.clone()).with_record(Some(user.record.clone()))
         });
         let methods = describe_methods(&user.basis.user.methods, None).filter(|_| kind == TicketKind::Reset);
+        let cause = self
+            .call_cause(kind == TicketKind::Unlock)
+            .filter(|_| matches!(kind, TicketKind::Reset | TicketKind::Unlock));
+        let methods = cause
+            .map(|cause| cause.fact().to_owned())
+            .into_iter()
+            .chain(methods)
+            .reduce(|cause, methods| format!("{cause}, {methods}"));
         let change =
             TicketedChange { methods, notification, ..self.ticketed_change(kind, context.audit_note(user))? };
         let ports = context.app.ports.clone();
@@ -264,12 +272,10 @@ impl TaskSubmission<'_> {
         .await
     }
 
-    /// Commits an action that changes only the log. A repeated form does not commit it again.
+    /// Commits a passcode. A repeated form does not commit it again.
     pub(crate) async fn commit_once(&self, action: Action, emails: PromisedEmails) -> Result<(), AppError> {
-        let Self { context, user, .. } = self;
-        let ports = &context.app.ports;
-        let actor = context.staff.actor();
-        let detail = Some(ports.seal_detail(&context.audit_note(user))?);
+        let (ports, actor) = (&self.context.app.ports, self.context.staff.actor());
+        let detail = Some(self.seal_with_cause(false)?);
         promise::commit_once(ports, self.request_id()?, &actor, action, detail, emails).await
     }
 

@@ -36,8 +36,10 @@ fn built_in_paragraph(key: &str, language: &Language) -> String {
         .unwrap_or_default()
 }
 
-fn append_objection_link(body: &str, language: &Language) -> String {
-    let lead = built_in_paragraph("objection-link", language);
+fn append_objection_link(body: &str, language: &Language, values: &EmailParameters) -> String {
+    let key =
+        if values.contains(EmailParameter::Contact) { "contact-objection-link" } else { "objection-link" };
+    let lead = built_in_paragraph(key, language);
     format!("{}\n\n{lead}\n{{{}}}\n", body.trim_end(), EmailParameter::ObjectionLink.name())
 }
 
@@ -215,6 +217,14 @@ pub fn render_email(
         EmailTemplate::AdministratorObjection if values.contains(EmailParameter::OnlyAlerted) => {
             Some("administrator-recovery-objection")
         }
+        EmailTemplate::AdministratorObjection if values.contains(EmailParameter::Contact) => {
+            Some("administrator-contact-objection")
+        }
+        _ if values.get(EmailParameter::Contact) == Some("") => Some("contact-removed"),
+        _ if values.contains(EmailParameter::Contact) => Some("contact-recorded"),
+        EmailTemplate::PasscodeAssigned if values.contains(EmailParameter::Voucher) => {
+            Some("passcode-vouched")
+        }
         EmailTemplate::LockLifted if values.contains(EmailParameter::ObjectionCleared) => {
             Some("report-cleared")
         }
@@ -251,7 +261,7 @@ pub fn render_email(
         }
     }
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
-    let body = if has_link { append_objection_link(&body, &language) } else { body };
+    let body = if has_link { append_objection_link(&body, &language, values) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);
 
     // Braces would be read as a parameter.
@@ -265,7 +275,11 @@ pub fn render_email(
     } else {
         body
     };
-    let button_label = texts.text(if has_link { "objection-title" } else { button_key(name).0 });
+    let button_label = match has_link {
+        true if values.contains(EmailParameter::Contact) => texts.text("contact-objection-title"),
+        true => texts.text("objection-title"),
+        false => texts.text(button_key(name).0),
+    };
     let task = match built_in_text(template.name(), &language) {
         // The helpdesk's tasks have only English names.
         Some((subject, _)) if template == EmailTemplate::HelpdeskReset && replacement.is_some() => subject,

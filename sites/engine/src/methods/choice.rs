@@ -2,7 +2,7 @@
 
 use passquorum_domain::config::factors::{FactorSettings, MessageChannel};
 use passquorum_domain::policy::workflow::{
-    AuthenticationMethod, AuthenticationMethods, Factor, MethodStrength,
+    AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, MethodStrength,
 };
 
 pub(crate) struct ChoiceRules<'a> {
@@ -10,6 +10,12 @@ pub(crate) struct ChoiceRules<'a> {
     pub(crate) settings: &'a FactorSettings,
     pub(crate) is_privileged: bool,
     pub(crate) ever_had_factor: bool,
+    /// Whether the user's recorded contact is a number, which may reach the same telephone as a provider.
+    pub(crate) is_contact_a_number: bool,
+}
+
+pub(crate) fn is_contact(method: &AuthenticationMethod) -> bool {
+    matches!(method, AuthenticationMethod::MailCode(code) if code.to == CodeAddress::RecordedContact)
 }
 
 impl ChoiceRules<'_> {
@@ -25,13 +31,15 @@ impl ChoiceRules<'_> {
         let privileged = self.choice.privileged.as_ref().filter(|_| self.is_privileged);
         let questions_suffice = self.choice.questions_suffice && privileged.is_none();
         let mut strengths = Vec::new();
-        let (mut has_used_phone, mut has_supplement) = (false, false);
+        let (mut has_used_phone, mut has_supplement, mut has_number) = (false, false, false);
         for method in passed {
             if questions_suffice && matches!(method, AuthenticationMethod::Questions(_)) {
                 return 0;
             }
             if self.choice.is_supplement(method) {
-                has_supplement = true;
+                let is_number = self.is_contact_a_number && is_contact(method);
+                has_number |= is_number;
+                has_supplement |= !is_number;
                 continue;
             }
             // Text messages and calls count once, since they reach the same telephone.
@@ -41,7 +49,7 @@ impl ChoiceRules<'_> {
             }
             has_used_phone |= uses_phone;
         }
-        if has_supplement
+        if (has_supplement || (has_number && !has_used_phone))
             && self.choice.before_private_address.is_some_and(|own| own.missing_count(&strengths) == 0)
         {
             strengths.push(MethodStrength::Basic);

@@ -80,9 +80,11 @@ pub(crate) async fn add_private_address(
     claim: &IdentityClaim<'_>,
     permit: &ChangePermit,
     address: &EmailAddress,
+    is_guarded: bool,
 ) -> Result<(), AppError> {
     let verified = VerifiedCredential::new(CredentialKind::PrivateAddress, address.masked(), address);
-    add(claim, permit, verified).await.map(drop)
+    let counter = if is_guarded { 0 } else { Credential::UNGUARDED };
+    add(claim, permit, VerifiedCredential { counter, ..verified }).await.map(drop)
 }
 
 /// Removes a credential and queues these emails. Returns false if it is gone already.

@@ -1,6 +1,7 @@
 //! Decides at each use whether a grant still holds: by the state's rule, and by what the directory says of the people behind it.
 
 use super::revocation;
+use super::vouchers::Voucher;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users;
@@ -88,6 +89,18 @@ async fn still_vouches(
                 }
                 _ => false,
             });
+        }
+        Some(SponsorRole::Voucher(account, policy)) => {
+            let Ok(account) = unmask_account(ports, party.person, account) else { return Ok(false) };
+            let Some(matches) = users::find_by_ref(ports, config, &account).await? else { return Ok(false) };
+            if !is_unchanged(ports, party, matches.strictest_record()).await {
+                return Ok(false);
+            }
+            let Some(voucher) = Voucher::new(config, matches).await? else { return Ok(false) };
+            return Ok(voucher
+                .admit(ports, config, user)
+                .await?
+                .is_some_and(|(serving, _)| serving.id == policy));
         }
         Some(SponsorRole::Operator(staff, policy)) => (staff, Some(policy)),
         Some(SponsorRole::Administrator(staff)) => (staff, None),

@@ -171,7 +171,9 @@ fn strongest_proof(
     let settings = &claim.config.general.factors;
     let new_id = claim.new_credential_id()?;
     // A repeated form finds the credential that it has added, which counts as shown.
-    let added = state.credentials(claim.subject).find(|credential| credential.id == new_id);
+    let added = state
+        .credentials(claim.subject)
+        .find(|credential| credential.id == new_id && credential.implies_factor());
     let strength = added.map_or(proofs.strength, |added| {
         proofs.strength.max(MethodStrength::for_credential_kind(added.kind))
     });

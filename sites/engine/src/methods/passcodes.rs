@@ -4,6 +4,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -19,6 +20,17 @@ pub(crate) fn round_up_start(from: Timestamp) -> Timestamp {
     Timestamp(from.0.next_multiple_of(Span::minutes(1).0))
 }
 
+/// How long a passcode is valid, unless an operator chooses another time.
+pub(crate) fn default_hours(policy: &ManagementPolicy) -> u64 {
+    policy.helpdesk.passcode_hours.map_or(24, u64::from)
+}
+
+/// How long a passcode waits for the user's objection. Without a mail server they would not learn of it.
+pub(crate) fn delay(ports: &Ports, policy: &ManagementPolicy) -> Option<Span> {
+    let sends_email = ports.local_config().is_some_and(|config| config.general.email.is_some());
+    policy.safeguards.passcode_delay.filter(|_| sends_email)
+}
+
 /// Who has assigned a passcode. It is part of the hash, so the state needs no field for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PasscodeSource {
@@ -26,6 +38,8 @@ pub enum PasscodeSource {
     Helpdesk,
     /// An administrator, by the command line or the API.
     Administrator,
+    /// A manager or deputy. It works for no privileged user, and outside not alone.
+    Voucher,
 }
 
 /// The keyed hash of a user's passcode.
@@ -36,7 +50,11 @@ pub fn hash_passcode(
     text: &PasscodeText,
 ) -> Result<KeyedHash, VaultError> {
     // No passcode has a space.
-    let suffix: &[u8] = if source == PasscodeSource::Administrator { b" by an administrator" } else { b"" };
+    let suffix: &[u8] = match source {
+        PasscodeSource::Helpdesk => b"",
+        PasscodeSource::Administrator => b" by an administrator",
+        PasscodeSource::Voucher => b" by a voucher",
+    };
     let data = Zeroizing::new([subject.0.as_slice(), text.expose().as_bytes(), suffix].concat());
     ports.vault.keyed_hash(KeyPurpose::Passcode, &data)
 }

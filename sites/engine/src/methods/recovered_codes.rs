@@ -166,5 +166,8 @@ async fn compose_notice(
         variant: Some(EmailParameter::CodesVoided),
     };
     let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
-    Ok(Some(SealedEmail { id, content: notify::compose_reminder(ports, settings, recipient, id, text)? }))
+    Ok(Some(SealedEmail {
+        id,
+        content: notify::compose_reminder(ports, settings, recipient, id, text, None)?,
+    }))
 }

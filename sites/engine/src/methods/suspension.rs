@@ -22,7 +22,7 @@ pub(crate) async fn clear_objection(
     emails: PromisedEmails,
 ) -> Result<(), AppError> {
     let state = ports.current_state().await?;
-    if !state.has_open_objection(subject, ports.now()) {
+    if !state.has_open_objection(subject, ports.now()) && state.contact_objection(subject).is_none() {
         return Err(AppError::new(ErrorCode::NotFound).with_message(MessageKey("objection-none")));
     }
     let action = Action::Trust(subject, Box::new(TrustChange::ClearObjection));

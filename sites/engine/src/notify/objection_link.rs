@@ -28,6 +28,10 @@ pub const OBJECTION_PATH: &str = "/self-service/not-me";
 const TAG_BYTES: usize = 16;
 /// Precedes the tags of methods, so that a task without a method differs from a link without that list.
 const METHODS_MARKER: u8 = 1;
+/// Takes its place in the link about a recorded contact.
+const CONTACT_MARKER: u8 = 2;
+/// The query of such a link. It only chooses the words of the page.
+pub const CONTACT_QUERY: &str = "contact";
 /// Each service that protects links may encode the link once more.
 const MAX_ENCODINGS: usize = 4;
 
@@ -39,6 +43,7 @@ pub struct DisputedNotice {
     pub(crate) at: Timestamp,
     /// None in a link that was sent below feature level 10.
     method_tags: Option<Vec<MethodTag>>,
+    pub(crate) is_about_contact: bool,
 }
 
 impl DisputedNotice {
@@ -86,22 +91,39 @@ fn build_url(
     let candidates = policy.map_or(state.config()?.policies.as_slice(), std::slice::from_ref);
     let policy = candidates.iter().find(|policy| policy.safeguards.has_objection_link())?;
     let url = link_url(ports, policy, OBJECTION_PATH);
-    let mut notice = DisputedNotice { user: user.clone(), at: ports.now(), method_tags: None };
+    let mut notice =
+        DisputedNotice { user: user.clone(), at: ports.now(), method_tags: None, is_about_contact: false };
     notice.method_tags = methods.iter().map(|method| notice.method_tag(ports, method)).collect();
     let code = sign(ports, &notice)?;
     Some(Zeroizing::new(format!("{url}#{}", *code)))
 }
 
+/// The link in the notice about a recorded contact.
+pub(crate) fn for_contact(
+    ports: &Ports,
+    policy: Option<&ManagementPolicy>,
+    user: &UserRef,
+) -> Option<Zeroizing<String>> {
+    let config = ports.local_config()?;
+    let url = link_url(ports, policy.or(config.policies.first())?, OBJECTION_PATH);
+    let code = sign(
+        ports,
+        &DisputedNotice { user: user.clone(), at: ports.now(), method_tags: None, is_about_contact: true },
+    )?;
+    Some(Zeroizing::new(format!("{url}?{CONTACT_QUERY}#{}", *code)))
+}
+
 /// Returns none on a node without the realm key.
 fn sign(
     ports: &Ports,
-    DisputedNotice { user, at, method_tags }: &DisputedNotice,
+    DisputedNotice { user, at, method_tags, is_about_contact }: &DisputedNotice,
 ) -> Option<Zeroizing<String>> {
     let mut payload = [user.connection.0.as_bytes().as_slice(), &user.guid.0, &at.0.to_be_bytes()].concat();
     if let Some(tags) = method_tags {
         payload.push(METHODS_MARKER);
         payload.extend(tags.as_flattened());
     }
+    payload.extend(is_about_contact.then_some(CONTACT_MARKER));
     let hash_input = [b"link for an objection ".as_slice(), &payload].concat();
     let tag = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &hash_input).ok()?.0);
     let bytes = Zeroizing::new([payload.as_slice(), tag.get(..TAG_BYTES)?].concat());
@@ -141,7 +163,12 @@ pub fn parse_unverified(link: &str) -> Option<DisputedNotice> {
     let method_tags = methods.strip_prefix(&[METHODS_MARKER]).map(|tags| tags.as_chunks().0.to_vec());
     let connection = ConnectionId(Uuid::from_bytes(*connection));
     let user = UserRef { connection, guid: ObjectGuid(*guid), dc: String::new() };
-    Some(DisputedNotice { user, at: Timestamp(u64::from_be_bytes(*at)), method_tags })
+    Some(DisputedNotice {
+        user,
+        at: Timestamp(u64::from_be_bytes(*at)),
+        method_tags,
+        is_about_contact: methods == [CONTACT_MARKER],
+    })
 }
 
 /// The emails to administrators, which no setting turns off. Without the account's record they name its id.
@@ -150,7 +177,7 @@ pub(crate) async fn compose_alerts(
     config: &RealmConfig,
     user: &UserRef,
     record: Option<&UserRecord>,
-    only_alerts: bool,
+    variant: Option<EmailParameter>,
 ) -> Result<Vec<SealedEmail>, AppError> {
     let Some(settings) = &config.general.email else { return Ok(Vec::new()) };
     let recipients = super::alerts::addresses(ports, config).await;
@@ -158,7 +185,7 @@ pub(crate) async fn compose_alerts(
         Some(record) => user_parameters(ports, record, ""),
         None => common_parameters(ports).with(EmailParameter::Account, &user.guid.to_string()),
     };
-    let values = if only_alerts { values.with(EmailParameter::OnlyAlerted, "") } else { values };
+    let values = variant.into_iter().fold(values, |values, variant| values.with(variant, ""));
     let draft = EmailDraft {
         template: EmailTemplate::AdministratorObjection,
         policy: None,

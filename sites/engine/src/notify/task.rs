@@ -46,8 +46,8 @@ pub struct TaskNotification {
     record: Option<UserRecord>,
     /// The methods that allowed the task.
     methods: BTreeSet<MethodId>,
-    /// Selects another built-in text of the template.
-    variant: Option<EmailParameter>,
+    /// Selects another built-in text of the template, and its value.
+    variant: Option<(EmailParameter, String)>,
 }
 
 /// The task that a notification is about.
@@ -259,7 +259,8 @@ impl PreparedNotification {
         };
         let values = user_parameters(ports, record, &notification.task)
             .with(EmailParameter::Reason, result.err().map_or("", ErrorCode::as_str));
-        let values = if let Some(variant) = notification.variant { values.with(variant, "") } else { values };
+        let values =
+            notification.variant.iter().fold(values, |values, (variant, value)| values.with(*variant, value));
         let values = objection_link::add(
             ports,
             notification.policy(),
@@ -270,7 +271,7 @@ impl PreparedNotification {
         let mut emails = Vec::new();
         if notification.notices.user {
             let former = notification.former_address.as_ref().filter(|_| result.is_ok());
-            let ends_suspension = notification.variant == Some(EmailParameter::ObjectionCleared);
+            let ends_suspension = values.contains(EmailParameter::ObjectionCleared);
             let addresses = if ends_suspension { &owner.all_addresses } else { &owner.addresses };
             let addresses = addresses.iter().filter(|to| Some(*to) != former);
             let template = self.user_template(ports, result);
@@ -333,7 +334,33 @@ pub(crate) async fn compose_helpdesk_emails(
         let notification =
             TaskNotification::for_helpdesk_task(&config, policy, &record.user, user.person, task, template)?;
         let (methods, record) = (user.methods.clone(), Some(record.clone()));
+        let variant = variant.map(|variant| (variant, String::new()));
         TaskNotification { methods, record, variant, ..notification }.prepare(ports).await
+    };
+    prepare.await.map(|prepared| prepared.compose(ports, Ok(()))).unwrap_or_default()
+}
+
+/// The emails about a passcode that a voucher has got. No setting turns off the user's.
+pub(crate) async fn compose_vouching_emails(
+    ports: &Ports,
+    policy: &ManagementPolicy,
+    record: &UserRecord,
+    voucher: String,
+) -> PromisedEmails {
+    let prepare = async {
+        let base = TaskNotification::for_connected_reset(
+            ports,
+            record.clone(),
+            &format!("Vouched for by {voucher}"),
+        )?;
+        let notification = TaskNotification {
+            notices: NoticeRecipients { user: true, ..policy.notices },
+            policy: Some(policy.id),
+            success_template: EmailTemplate::PasscodeAssigned,
+            variant: Some((EmailParameter::Voucher, voucher)),
+            ..base
+        };
+        notification.prepare(ports).await
     };
     prepare.await.map(|prepared| prepared.compose(ports, Ok(()))).unwrap_or_default()
 }

@@ -1,5 +1,6 @@
 //! Finds answers that were damaged before their import. Once they are hashed, nobody can see that.
 
+use passquorum_table::workbook::FORMULA_ERROR;
 use passquorum_text::{fold_case, is_misread_utf8};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -28,8 +29,7 @@ const NO_VALUE_WORDS: [&str; 20] = [
     "[object Object]",
 ];
 const SHORTENED_ANSWER_ERROR: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
-pub const FORMULA_ERROR: &str =
-    "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
+
 const TYPE_NAME_PREFIXES: [&str; 2] = ["System.", "Microsoft.ActiveDirectory."];
 const MIN_SHARED_PLACES: usize = 5;
 /// An answer is reported if one in this many users has it.

@@ -8,7 +8,7 @@ use super::reset_facts::ResetFacts;
 use super::reset_obstacle::ResetObstacle;
 use super::reset_rules::{ResetRules, has_outside_visitors};
 use crate::error::AppError;
-use crate::methods::choice::ChoiceRules;
+use crate::methods::choice::{ChoiceRules, is_contact};
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::{credential_kind, credentials};
 use crate::ports::Ports;
@@ -24,6 +24,7 @@ use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, CodeAddress, RegistrableMethod, WorkflowKind,
 };
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::contact::ContactKind;
 use passquorum_domain::state::daily_task::ProfileGap;
 use passquorum_domain::state::outcome::Rejection;
 
@@ -211,11 +212,12 @@ impl ResetRules<'_> {
                 settings: &self.config.general.factors,
                 is_privileged: facts.privileged_steps.get(index) == Some(&true),
                 ever_had_factor: facts.factors != FactorStatus::NeverHad,
+                is_contact_a_number: facts.contact == Some(ContactKind::Number),
             };
             let accepted = choice.offered.iter().filter(|method| rules.accepts(method));
             let (usable, others): (Vec<&AuthenticationMethod>, Vec<_>) = accepted.partition(|method| {
                 self.can_use(method, facts)
-                    && (facts.is_address_second_method || !choice.is_supplement(method))
+                    && (facts.is_address_second_method != is_contact(method) || !choice.is_supplement(method))
             });
             let count = rules.missing_count(usable.iter().copied());
             if count > 0 {
@@ -244,7 +246,7 @@ impl ResetRules<'_> {
             AuthenticationMethod::MailCode(code) => facts.receives_code(code.to),
             AuthenticationMethod::Password(_) => false,
         };
-        has_method && to_listed(method).is_some_and(|listed| !facts.blocked.contains(&listed))
+        has_method && to_listed(method).is_none_or(|listed| !facts.blocked.contains(&listed))
     }
 
     fn is_registrable(&self, method: &AuthenticationMethod) -> bool {
@@ -253,7 +255,9 @@ impl ResetRules<'_> {
             AuthenticationMethod::Factor(factor) => {
                 credential_kind(factor, &self.config.general.factors).is_some()
             }
-            AuthenticationMethod::MailCode(code) => code.to != CodeAddress::Directory,
+            AuthenticationMethod::MailCode(code) => {
+                matches!(code.to, CodeAddress::Private | CodeAddress::PrivateOrDirectory)
+            }
             AuthenticationMethod::Password(_) => false,
         }
     }
@@ -278,7 +282,7 @@ fn to_listed(method: &AuthenticationMethod) -> Option<ListedMethod> {
     match method {
         AuthenticationMethod::Questions(_) => Some(ListedMethod::Questions),
         AuthenticationMethod::Factor(factor) => Some(ListedMethod::Factor(factor.clone())),
-        AuthenticationMethod::MailCode(_) => Some(ListedMethod::EmailCode),
+        AuthenticationMethod::MailCode(_) => (!is_contact(method)).then_some(ListedMethod::EmailCode),
         AuthenticationMethod::Password(_) => None,
     }
 }

@@ -12,7 +12,7 @@ use crate::users::private_address::PrivateAddress;
 use crate::users::{DirectoryMatch, standing};
 use crate::{notify, users};
 use futures::future::try_join;
-use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::directory::AccountStatus;
 use passquorum_domain::email::EmailAddress;
@@ -22,7 +22,9 @@ use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{AuthenticationMethods, CodeAddress, Factor};
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::contact::ContactKind;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 
 #[derive(Clone)]
@@ -45,6 +47,8 @@ pub(crate) struct ResetFacts<'p> {
     pub(super) has_private_address: bool,
     /// Whether a code to it can be the additional method outside. A listing does not show aliases.
     pub(super) is_address_second_method: bool,
+    /// The kind of the recorded contact, if it serves.
+    pub(super) contact: Option<ContactKind>,
     pub(super) suspended: BTreeSet<MethodId>,
     /// For each step, whether its requirement for privileged users applies.
     pub(super) privileged_steps: Vec<bool>,
@@ -110,6 +114,7 @@ impl<'p> ResetFacts<'p> {
             reads_work_mailbox: false,
             has_private_address: private.is_some(),
             is_address_second_method,
+            contact: serving_contact(state, rules, subject, ports.now()),
             suspended: state.suspended_methods(subject),
             privileged_steps,
         })
@@ -125,7 +130,7 @@ impl<'p> ResetFacts<'p> {
     ) -> Self {
         let subject = numbers.subject;
         let settings = &rules.config.general.factors;
-        let has_credential_address = state.private_address(subject).is_some();
+        let address = state.private_address(subject);
         let reaches =
             |factor: &Factor| factor_status::reaches_listed_user(factor, settings, account, numbers);
         Self {
@@ -144,8 +149,9 @@ impl<'p> ResetFacts<'p> {
                 passquorum_text::strip_invisible(address).trim().parse::<EmailAddress>().is_ok()
             }),
             reads_work_mailbox: false,
-            has_private_address: has_credential_address || account.has_private_address,
-            is_address_second_method: has_credential_address || account.is_address_guarded,
+            has_private_address: address.is_some() || account.has_private_address,
+            is_address_second_method: address.map_or(account.is_address_guarded, Credential::implies_factor),
+            contact: serving_contact(state, rules, subject, numbers.ports.now()),
             suspended: state.suspended_methods(subject),
             privileged_steps: rules.steps().iter().map(needs_more).collect(),
         }
@@ -169,7 +175,14 @@ impl<'p> ResetFacts<'p> {
             || (self.has_private_address && !self.suspended.contains(&MethodId::PrivateAddress))
     }
 
+    pub(crate) fn is_privileged(&self) -> bool {
+        self.privileged_steps.contains(&true)
+    }
+
     pub(super) fn receives_code(&self, to: CodeAddress) -> bool {
+        if to == CodeAddress::RecordedContact {
+            return self.contact.is_some();
+        }
         if to != CodeAddress::Directory && self.has_private_address {
             return !self.suspended.contains(&MethodId::PrivateAddress);
         }
@@ -178,4 +191,13 @@ impl<'p> ResetFacts<'p> {
             && self.has_work_address
             && !self.suspended.contains(&MethodId::WorkAddress)
     }
+}
+
+fn serving_contact(
+    state: &RealmState,
+    rules: &ResetRules<'_>,
+    subject: KeyedHash,
+    now: Timestamp,
+) -> Option<ContactKind> {
+    state.serving_contact(subject, now)?.kind.filter(|kind| rules.config.reaches_contact(rules.policy, *kind))
 }

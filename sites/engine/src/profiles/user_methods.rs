@@ -3,6 +3,7 @@
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
 use crate::audit::note::with_ticket;
+use crate::contacts::ContactStatus;
 use crate::error::AppError;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
@@ -73,6 +74,8 @@ pub struct UserMethods {
     pub disputed_methods: Vec<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_open_objection: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recorded_contact: Option<ContactStatus>,
 }
 
 impl UserMethods {
@@ -86,6 +89,7 @@ impl UserMethods {
             credentials: credentials.iter().map(CredentialJson::from).collect(),
             disputed_methods: disputed.into_iter().filter_map(method_name).collect(),
             has_open_objection: false,
+            recorded_contact: None,
         }
     }
 }
@@ -96,6 +100,7 @@ fn method_name(method: MethodId) -> Option<String> {
         MethodId::Answers => "questions".into(),
         MethodId::PrivateAddress => "private-address".into(),
         MethodId::WorkAddress => "work-address".into(),
+        MethodId::RecordedContact => "recorded-contact".into(),
         MethodId::DirectoryNumber => "directory-number".into(),
         MethodId::External(factor) => factor,
     })
@@ -154,6 +159,7 @@ pub async fn list(ports: &Ports, name: &LoginName) -> Result<UserMethods, AppErr
     let state = ports.consensus.local_state();
     Ok(UserMethods {
         has_open_objection: state.has_open_objection(subject, ports.now()),
+        recorded_contact: ContactStatus::read(ports, &state, subject),
         ..UserMethods::new(name, &credentials, state.suspended_methods(subject))
     })
 }
@@ -227,7 +233,8 @@ pub async fn clear_objection(
         ));
     }
     let state = ports.consensus.local_state();
-    let cleared = state.suspended_methods(subject);
+    let mut cleared = state.suspended_methods(subject);
+    cleared.extend(state.contact_objection(subject).map(|_| MethodId::RecordedContact));
     let mut emails = PromisedEmails::default();
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
     if let Some(policy) = policy.or(config.policies.first()) {

@@ -1,4 +1,4 @@
-//! Runs in which a user passes any one of their methods and then consents to something.
+//! Runs in which a user passes their methods and then consents to something.
 
 use super::progress::ConsentPurpose;
 use super::{RunContext, RunProgress};
@@ -10,28 +10,36 @@ use passquorum_domain::authentication::call::Call;
 use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, ResetPassword};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Timestamp;
 
+/// Of a call or an approval, which take one method.
 const CONSENT_INDEX: usize = 1;
 
 /// The agreement stands for the page of the consent, which no workflow can contain.
 pub(super) fn plan_steps(
     config: &RealmConfig,
     policy: &ManagementPolicy,
+    location: Location,
     purpose: ConsentPurpose,
     now: Timestamp,
 ) -> Option<Vec<Activity>> {
+    let consent = Activity::AcceptAgreement(AcceptAgreement::new(String::new()));
     let choice = match purpose {
-        ConsentPurpose::Call => config.any_one_method(policy, now)?,
-        ConsentPurpose::Approval => config.approver_methods(policy, now)?,
+        ConsentPurpose::Call => config.any_one_method(&policy.at_location(location), now)?,
+        ConsentPurpose::Approval => config.approver_methods(&policy.at_location(location), now)?,
+        ConsentPurpose::Vouching => {
+            let proofs = config.reset_proofs(policy, location, now).filter(|proofs| !proofs.is_empty())?;
+            return Some([proofs, vec![consent]].concat());
+        }
     };
     let proof = match choice.offered.as_slice() {
         [only] if !choice.questions_fade => only.to_activity(),
         _ => Activity::AuthenticationMethods(choice),
     };
-    let mut steps = vec![proof, Activity::AcceptAgreement(AcceptAgreement::new(String::new()))];
+    let mut steps = vec![proof, consent];
     if purpose == ConsentPurpose::Call {
         // Unlocking the account is another task of the operator.
         steps.push(Activity::ResetPassword(ResetPassword {
@@ -49,14 +57,14 @@ impl RunProgress {
     pub(crate) fn for_consent(self, purpose: ConsentPurpose, title: String) -> Self {
         Self { consent: Some(purpose), name: title, position: 0, ..self }
     }
-
-    /// The purpose, if the run is at the page of the consent.
-    pub(crate) fn pending_consent(&self) -> Option<ConsentPurpose> {
-        self.consent.filter(|_| self.position == CONSENT_INDEX)
-    }
 }
 
 impl RunContext<'_> {
+    /// The purpose, if the run is at the page of the consent.
+    pub(crate) fn pending_consent(&self) -> Option<ConsentPurpose> {
+        self.progress.consent.filter(|_| matches!(self.activity(), Some(Activity::AcceptAgreement(_))))
+    }
+
     /// The call whose number this run has entered. If another run has entered it since, this one can only decline.
     pub(crate) async fn require_call(&self) -> Result<Call, AppError> {
         let ports = &self.app.ports;

@@ -1,6 +1,7 @@
 //! The rules by location, as they apply to the present request. A run is in a cookie, so each step may come from elsewhere.
 
 use super::RunContext;
+use super::added_proof::AddedProof;
 use crate::attempt::failure;
 use crate::error::AppError;
 use crate::locale::MessageKey;
@@ -30,7 +31,9 @@ impl RunContext<'_> {
         let asks_too_little = policy.requires_more(self.location)
             && !progress.has_outside_rules
             && self.run_config.activities().iter().any(Activity::proves_without_password);
-        Ok(asks_too_little.then_some(MessageKey("task-moved-outside")))
+        let has_code_alone = self.voucher().is_some()
+            && !matches!(progress.added_proof, Some((_, AddedProof::BeforeSpentCode)));
+        Ok((asks_too_little || has_code_alone).then_some(MessageKey("task-moved-outside")))
     }
 
     fn allows_first_registration(&self, location: Location) -> Result<bool, AppError> {
@@ -59,16 +62,27 @@ impl RunContext<'_> {
     }
 
     pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
+        let location = if self.has_passed_contact() { Location::Inside } else { self.location };
         // Also after the doubt has ended: the run has not shown the password again.
-        Ok((self.allows_first_registration(self.location)? && self.progress.password_doubted_until.is_none())
+        Ok((self.allows_first_registration(location)? && self.progress.password_doubted_until.is_none())
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
     pub(super) fn has_password_inside(&self) -> bool {
+        self.location == Location::Inside && self.has_current_password()
+    }
+
+    fn has_current_password(&self) -> bool {
         let is_password = |activity: &Activity| matches!(activity, Activity::AuthenticateWithPassword(_));
-        self.location == Location::Inside
-            && self.progress.password_doubted_until.is_none()
+        self.progress.password_doubted_until.is_none()
             && self.run_config.has_completed(self.progress, is_password)
+    }
+
+    /// Whether only the location refuses the user's first registration, and they have a recorded contact.
+    pub(crate) async fn may_register_by_contact(&self) -> Result<bool, AppError> {
+        Ok(self.allows_first_registration(Location::Inside)?
+            && self.is_first_registration_refused().await?
+            && self.serving_contact().await?.is_some())
     }
 
     pub(crate) async fn is_first_registration_refused(&self) -> Result<bool, AppError> {
@@ -113,18 +127,25 @@ impl RunContext<'_> {
         Ok(page)
     }
 
-    /// Records that the run has reached a registration with the right password and may not register. The password may be stolen.
-    pub(crate) async fn audit_refused_registration(&self) -> Result<(), AppError> {
+    /// The proof that the run needs before the registration which it has reached. If none helps, it records the refusal, since the
+    /// password may be stolen.
+    pub(crate) async fn prepare_registration(&self) -> Result<Option<AddedProof>, AppError> {
         let registers = matches!(
             self.activity(),
             Some(
                 Activity::RegisterMethods(_) | Activity::EditProfile(_) | Activity::RegisterPrivateAddress(_)
             )
         );
-        if registers && self.is_first_registration_refused().await? {
-            self.audit_location_refusal(failure::REGISTRATION).await?;
+        if !registers || !self.is_first_registration_refused().await? {
+            return Ok(None);
         }
-        Ok(())
+        if self.has_current_password()
+            && self.progress.added_proof.is_none()
+            && self.may_register_by_contact().await?
+        {
+            return Ok(Some(AddedProof::Contact));
+        }
+        self.audit_location_refusal(failure::REGISTRATION).await.map(|()| None)
     }
 
     pub(crate) async fn audit_refusal(&self, causes: &[failure::FailureTerm]) -> Result<(), AppError> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::DeliveredPassword;
+use super::added_proof::AddedProof;
 use super::values::RunValues;
 use crate::attempt::AttemptIds;
 use crate::error::AppError;
@@ -144,6 +145,9 @@ pub struct RunProgress {
     /// Until when the domain may accept a replaced password, if it could not tell whether this run's password is the current one.
     #[serde(default, rename = "pd", skip_serializing_if = "Option::is_none")]
     pub password_doubted_until: Option<Timestamp>,
+    /// A step that the workflow lacks, and its index.
+    #[serde(default, rename = "ap", skip_serializing_if = "Option::is_none")]
+    pub added_proof: Option<(usize, AddedProof)>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -152,6 +156,8 @@ pub enum ConsentPurpose {
     Call,
     /// A manager decides a request for approval.
     Approval,
+    /// A manager or deputy gets a passcode for another user.
+    Vouching,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -184,6 +190,9 @@ pub struct ActivityState {
     /// The errors in the last form.
     #[serde(rename = "wrong", default, skip_serializing_if = "Option::is_none")]
     pub rejected_form: Option<RejectedForm>,
+    /// The user for whom a voucher has got a passcode.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vouched: Option<UserRef>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -254,6 +263,7 @@ impl RunProgress {
             consent: None,
             name_key: None,
             password_doubted_until: None,
+            added_proof: None,
             delivered: None,
         }
     }

@@ -12,10 +12,11 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::grants;
 use crate::users::closed_account::{closed_account_error, is_closed_for};
-use passquorum_domain::authentication::grant::{Basis, GrantKind, MethodId, Party};
+use passquorum_domain::authentication::grant::{Basis, GrantKind, MaskedAccount, MethodId, Party};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
 
 impl RunContext<'_> {
     /// The methods that the run rests on, including those for which an operator gave its passcode.
@@ -29,6 +30,11 @@ impl RunContext<'_> {
         let is_spent =
             self.has_passcode() && (self.progress.link.is_none() || self.progress.tickets_used > 0);
         self.run_config.user.spent_basis.as_ref().filter(|_| is_spent)
+    }
+
+    /// The manager or deputy who gave the run's passcode.
+    pub(crate) fn voucher(&self) -> Option<(KeyedHash, MaskedAccount)> {
+        self.inherited_basis()?.voucher()
     }
 
     pub(crate) fn is_suspended(&self, method: &MethodId) -> bool {

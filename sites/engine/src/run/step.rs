@@ -1,5 +1,6 @@
 //! The result of a submitted step.
 
+use super::added_proof::AddedProof;
 use super::progress::RunOutcome;
 use super::{ActivityState, RunValues};
 use crate::error::AppError;
@@ -19,6 +20,8 @@ pub struct StepResult {
     pub method: Option<MethodId>,
     /// Set if the step has passed with a password that may have been replaced.
     pub password_doubted_until: Option<Timestamp>,
+    /// A proof that comes before this step.
+    pub added_proof: Option<AddedProof>,
 }
 
 /// Where a run goes after a step.
@@ -54,6 +57,7 @@ impl StepResult {
             strength: MethodStrength::Basic,
             method: None,
             password_doubted_until: None,
+            added_proof: None,
         }
     }
 

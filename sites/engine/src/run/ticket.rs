@@ -122,7 +122,7 @@ pub struct TicketedChange {
     pub kind: TicketKind,
     /// The note for the audit.
     pub note: String,
-    /// How the user was verified, for the audit of a reset.
+    /// Why the user called and how they were verified, for the audit.
     pub methods: Option<String>,
     /// The emails about the outcome.
     pub notification: Option<TaskNotification>,
@@ -212,6 +212,7 @@ async fn change_for_run(
             let note = format!("{} in {}", context.audit_note(), context.task_name(None));
             let grant = match (context.has_passcode(), &context.progress.link) {
                 (true, Some(_)) => Some(HistoryEntry::LINK_PROOF),
+                (true, None) if context.voucher().is_some() => Some(HistoryEntry::VOUCHED_PROOF),
                 (true, None) => Some(HistoryEntry::PASSCODE_PROOF),
                 (false, _) => (context.progress.consent == Some(ConsentPurpose::Call))
                     .then_some(HistoryEntry::CALL_PROOF),

@@ -5,9 +5,9 @@
 
 use super::run_page::PageContent;
 use super::step_json::{EndJson, StepJson};
-use super::tasks::{DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
+use super::tasks::{DOMAIN_FIELD, LANGUAGE_FIELD, ManagerTask, PAGE_LANGUAGE_FIELD, RequestedTask};
 use crate::app::App;
-use crate::approvals::MANAGER_TASK;
+
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{Texts, text};
@@ -92,16 +92,19 @@ impl ApiUser {
     ) -> Result<RunPosition, ApiRefusal> {
         let StartRunRequest { workflow, name, domain, language, computer, challenge } = request;
         let user = Self::new(app, engine, visitor, language.as_ref());
-        let is_approval = workflow == MANAGER_TASK;
-        let form = FormData::from(vec![("name".to_owned(), name)])
-            .with_field(MANAGER_TASK, is_approval.then(String::new))
+        let manager_task = ManagerTask::ALL.into_iter().find(|task| task.slug() == workflow);
+        let fields = manager_task
+            .map(|task| (task.slug().to_owned(), String::new()))
+            .into_iter()
+            .chain([("name".to_owned(), name)]);
+        let form = FormData::from(Vec::from_iter(fields))
             .with_field(DOMAIN_FIELD, domain)
             .with_field(COMPUTER_FIELD, computer)
             .with_field(CHALLENGE_FIELD, challenge)
             .with_field(LANGUAGE_FIELD, language.map(String::from));
         let start = async {
             let task = RequestedTask::from_slug(&workflow)
-                .or(is_approval.then_some(RequestedTask::Kind(WorkflowKind::ForgotPassword)))
+                .or(manager_task.map(|_| RequestedTask::Kind(WorkflowKind::ForgotPassword)))
                 .ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(text::TASK_NOT_OFFERED))?;
             user.engine.start_run(&user.visitor, task, user.add_hidden_fields(form)?).await
         };

@@ -4,15 +4,13 @@ use super::outcome::EndPage;
 use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::methods::{grants, method_id};
+use crate::methods::grants;
 use crate::run::{NextStep, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult};
 use crate::users;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, StepButton, StepField, StepForm};
-use passquorum_domain::authentication::grant::{MethodId, SponsorRole};
-use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::state::RealmState;
-use passquorum_domain::state::approval::Approval;
+use passquorum_domain::authentication::grant::SponsorRole;
+
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 
@@ -36,7 +34,7 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
     };
     let page = StepForm { text: approval.paragraphs(&texts), ..page }.with_fields([request]);
     let deny = StepButton::new(DENY_BUTTON, texts.text("approval-deny"));
-    Ok(if has_established_method(context, &*context.app.ports.request_state().await?).await? {
+    Ok(if context.has_established_methods(&*context.app.ports.request_state().await?).await? {
         page.with_buttons([StepButton::new(APPROVE_BUTTON, texts.text("approval-approve")), deny])
     } else {
         page.with_text(texts.text(WEAK_METHOD.0).into()).with_buttons([deny])
@@ -55,7 +53,7 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
     let approval = pending.iter().find(|approval| Some(approval.id) == id).ok_or_else(approvals::not_open)?;
     let name = context.audit_note();
     let state = context.app.ports.request_state().await?;
-    if decision == ApprovalDecision::Approve && !has_established_method(context, &state).await? {
+    if decision == ApprovalDecision::Approve && !context.has_established_methods(&state).await? {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(WEAK_METHOD));
     }
     let password_set = context.read_account().await?.password_set;
@@ -67,36 +65,6 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
         ApprovalDecision::Deny => StepCompletion::Unchanged,
     };
     Ok(StepResult { next: NextStep::Advance(completion), ..StepResult::passed() })
-}
-
-/// Whether the manager has passed a method that a thief of their password could not have set up just now.
-async fn has_established_method(context: &RunContext<'_>, state: &RealmState) -> Result<bool, AppError> {
-    let added_by = context.app.ports.now().minus(Approval::MIN_METHOD_AGE);
-    Ok(match context.progress.methods.first() {
-        Some(MethodId::Credential(_, id)) => state
-            .credentials(context.subject())
-            .any(|credential| credential.id == *id && credential.added <= added_by),
-        Some(MethodId::DirectoryNumber) => {
-            !method_id::may_write_number(context.identity_claim(&"").owner(), context.config()).await?
-        }
-        // The realm cannot know its age, and gives out none.
-        Some(MethodId::External(factor)) => match factor.parse() {
-            Ok(Factor::Identity(name)) => {
-                context.config().general.factors.issuer(&name).is_some_and(|issuer| !issuer.lacks_assurance())
-            }
-            _ => true,
-        },
-        Some(MethodId::Answers | MethodId::PrivateAddress | MethodId::WorkAddress) => false,
-        // A cookie of feature level 9 names no method.
-        None => {
-            context.progress.has_factor
-                && state
-                    .credentials(context.subject())
-                    .map(|credential| credential.added)
-                    .max()
-                    .is_some_and(|newest| newest <= added_by)
-        }
-    })
 }
 
 /// Makes the last page name the decision. A denial has ended the run as one that changed nothing.

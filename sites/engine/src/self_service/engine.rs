@@ -4,10 +4,14 @@ mod page;
 pub(super) mod start;
 
 use super::call;
-use super::tasks::{CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
-use super::{CurrentStep, SearchOutcome, SelfService, SubmitResponse, search, steps, systems};
+use super::tasks::{
+    CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, ManagerTask, PAGE_LANGUAGE_FIELD, RequestedTask,
+};
+use super::{
+    CurrentStep, ObjectionOutcome, SearchOutcome, SelfService, SubmitResponse, search, steps, systems,
+};
 use crate::app::App;
-use crate::approvals::{self, MANAGER_TASK};
+
 use crate::error::AppError;
 use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
@@ -103,7 +107,11 @@ impl SelfService for Engine {
         })
     }
 
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError> {
+    async fn submit_objection(
+        &self,
+        visitor: &Visitor,
+        form: FormData,
+    ) -> Result<ObjectionOutcome, AppError> {
         let texts = self.page_texts(&form);
         self.check_csrf(visitor, &form).map_err(|error| error.localize(&texts))?;
         let work = Box::pin(super::objection::submit(&self.0.ports, visitor, &form));
@@ -185,15 +193,15 @@ impl Engine {
             domain: form.text(DOMAIN_FIELD).filter(|domain| !domain.is_empty()),
             client_dc: form.text(CONTROLLER_FIELD).and_then(ClientController::parse),
         };
-        if form.text(MANAGER_TASK).is_some() {
-            let config = self.0.ports.current_config().await?;
-            approvals::ensure_managers_approve(&config)?;
+        if let Some(manager_task) = ManagerTask::ALL.into_iter().find(|task| form.text(task.slug()).is_some())
+        {
+            manager_task.require_offer(&*self.0.ports.current_config().await?)?;
             let task = RequestedTask::Kind(WorkflowKind::ForgotPassword);
             let start = Box::pin(begin_run(&self.0, visitor.origin(), task, &requested));
             let mut progress = self.0.with_fixed_timing(start).await?;
             progress.language = parse_language(form, LANGUAGE_FIELD);
-            let progress =
-                progress.for_consent(run::ConsentPurpose::Approval, self.page_texts(form).text("approvals"));
+            let progress = progress
+                .for_consent(manager_task.purpose(), self.page_texts(form).text(manager_task.title().0));
             return self.seal_run(visitor, None, &progress).await;
         }
         if let Some(number) = form.text(NUMBER_FIELD) {

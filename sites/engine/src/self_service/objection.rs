@@ -1,5 +1,6 @@
-//! Commits a user's "This was not me". It works without the directory. The visitor learns only whether it just alerted.
+//! Commits a user's "This was not me". It works without the directory. The visitor learns only what it did.
 
+use super::ObjectionOutcome;
 use crate::attempt::limits;
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
@@ -15,9 +16,11 @@ use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::objection::{NewObjection, Objection};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::email::EmailParameter;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, PromisedEmails, TrustChange};
+use passquorum_domain::state::contact::ContactChange;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -30,8 +33,11 @@ use tokio::time::timeout;
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Returns true if the objection only alerts.
-pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) -> Result<bool, AppError> {
+pub(super) async fn submit(
+    ports: &Ports,
+    visitor: &Visitor,
+    form: &FormData,
+) -> Result<ObjectionOutcome, AppError> {
     let origin = visitor.origin();
     let source = limits::count_source(ports, origin).await?;
     let notice = objection_link::verify(ports, form.text("link").unwrap_or_default())
@@ -44,12 +50,23 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
     let used = notice.used_methods(ports, possible_methods(&state, config, subject));
     let only_alerts =
         state.is_recovery_notice(subject, *notified_at, &used.clone().unwrap_or_default(), ports.now());
-    let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), only_alerts).await?;
+    let variant = if notice.is_about_contact {
+        Some(EmailParameter::Contact)
+    } else {
+        only_alerts.then_some(EmailParameter::OnlyAlerted)
+    };
+    let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), variant).await?;
     let name = record.map_or_else(|| user.guid.to_string(), |record| record.account);
     let note = AuditNote::visit(&name, origin);
     let objection = NewObjection { subject, notified_at: *notified_at, is_staff: false, alerts };
+    if notice.is_about_contact {
+        let (action, detail) = (Action::Contact(ContactChange::Object(objection)), ports.seal_detail(&note)?);
+        ports.commit_with_detail(Actor::Anonymous, action, Some(detail)).await.map_err(explain_void_link)?;
+        source.refund(ports).await;
+        return Ok(ObjectionOutcome::ContactSuspended);
+    }
     if only_alerts {
-        return alert(ports, &state, objection, &note).await.map(|()| true);
+        return alert(ports, &state, objection, &note).await.map(|()| ObjectionOutcome::OnlyAlerted);
     }
     let request = request_id(ports, visitor, subject, *notified_at)?;
     let methods = disputed_methods(&state, &objection, used, profile.as_ref());
@@ -61,15 +78,15 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
             methods,
         }),
     );
-    match ports.commit_with_id(request, Actor::Anonymous, action, Some(ports.seal_detail(&note)?)).await {
-        Err(error) if error.code == ErrorCode::TokenInvalid => return Err(void_link_error()),
-        other => other?,
-    };
+    ports
+        .commit_with_id(request, Actor::Anonymous, action, Some(ports.seal_detail(&note)?))
+        .await
+        .map_err(explain_void_link)?;
 
     // A repeated form succeeds even after the lock has ended.
     ports.current_state().await?.objection_lock_end(subject, ports.now()).ok_or_else(void_link_error)?;
     source.refund(ports).await;
-    Ok(false)
+    Ok(ObjectionOutcome::Locked)
 }
 
 fn possible_methods(
@@ -84,6 +101,7 @@ fn possible_methods(
         MethodId::Answers,
         MethodId::PrivateAddress,
         MethodId::WorkAddress,
+        MethodId::RecordedContact,
     ])
 }
 
@@ -134,6 +152,10 @@ async fn alert(
         promise::commit(ports, &Actor::Anonymous, action, Some(detail), emails).await?;
     }
     Ok(())
+}
+
+fn explain_void_link(error: AppError) -> AppError {
+    if error.code == ErrorCode::TokenInvalid { void_link_error() } else { error }
 }
 
 fn void_link_error() -> AppError {

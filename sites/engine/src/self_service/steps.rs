@@ -35,8 +35,8 @@ pub(crate) async fn show(
     let context = RunContext::new(app, run_config, progress, visitor);
     check_location(&context).await?;
     proof_basis::verify(&context).await?;
-    if let Some(purpose) = progress.pending_consent() {
-        return consent::show(&context, purpose).await;
+    if let Some(purpose) = context.pending_consent() {
+        return consent::show(&context, purpose, form).await;
     }
     if context.is_in_browser() && !context.is_anonymous() {
         activity::check_password_step_ahead(&context).await?;
@@ -69,7 +69,7 @@ pub(crate) async fn submit(
     }
     let submitted = if run_config.has_set_password && systems::resume_delivery(&context, form).await? {
         Ok(StepResult::changed())
-    } else if let Some(purpose) = progress.pending_consent() {
+    } else if let Some(purpose) = context.pending_consent() {
         consent::submit(&context, purpose, form).await
     } else {
         activity::submit(&context, require_activity(run_config, progress)?, form).await
@@ -121,7 +121,12 @@ pub(crate) async fn take_automatic_steps(
 ) -> (RunProgress, NextStep) {
     let find_form = |progress: &RunProgress| {
         let run_config = RunConfig::from_state(app, state, progress, None).ok()?;
-        activity::automatic_form(run_config.current_activity(progress)?, &progress.activity_state)
+        match run_config.current_activity(progress)? {
+            Activity::AuthenticateWithPasscode(_) if progress.held_code().is_some() => {
+                Some(FormData::default())
+            }
+            activity => activity::automatic_form(activity, &progress.activity_state),
+        }
     };
     while matches!(next, NextStep::Advance(_) | NextStep::Stay(_))
         && !visitor.is_program()
@@ -149,6 +154,8 @@ async fn apply_result(
 ) -> Result<RunProgress, AppError> {
     let mut progress = context.progress.with_method(result.strength, result.method.as_ref());
     progress.password_doubted_until = progress.password_doubted_until.or(result.password_doubted_until);
+    let index = progress.added_proof.map_or(progress.position, |(index, _)| index);
+    progress.added_proof = result.added_proof.map(|proof| (index, proof)).or(progress.added_proof);
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }
@@ -199,8 +206,12 @@ async fn advance(
     while let Some(current) = run_config.current_activity(&next) {
         let context = RunContext::new(previous.app, run_config, &next, visitor);
         if !activity::should_skip(&context, current).await {
-            if let Err(error) = context.audit_refused_registration().await {
-                tracing::warn!(failure = %error, "cannot audit whether a first registration is refused");
+            match context.prepare_registration().await {
+                Ok(Some(proof)) => next.added_proof = Some((next.position, proof)),
+                Ok(None) => {}
+                Err(error) => {
+                    tracing::warn!(failure = %error, "cannot check whether a first registration is refused")
+                }
             }
             break;
         }

@@ -1,10 +1,11 @@
 //! The tasks of the Self-Service site, and the fields of the form that begins one.
 
 use crate::error::AppError;
-use crate::locale::text;
+use crate::locale::{MessageKey, text};
+use crate::run::ConsentPurpose;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::safeguards::{ApproverKind, Location};
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
@@ -48,6 +49,63 @@ impl RequestedTask {
         match self {
             Self::Kind(kind) => policy.workflow(kind),
             Self::Custom(id) => policy.custom_workflow(id),
+        }
+    }
+}
+
+/// What a manager does for another user. It begins as their own reset does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ManagerTask {
+    Approve,
+    Vouch,
+}
+
+impl ManagerTask {
+    pub const ALL: [Self; 2] = [Self::Approve, Self::Vouch];
+
+    /// Its name in the URL and the API, and the field that starts its run.
+    #[must_use]
+    pub fn slug(self) -> &'static str {
+        match self {
+            Self::Approve => "approve",
+            Self::Vouch => "vouch",
+        }
+    }
+
+    /// The address holds no secret and names no user.
+    #[must_use]
+    pub fn path(self) -> String {
+        format!("/self-service/start/{}", self.slug())
+    }
+
+    #[must_use]
+    pub fn title(self) -> MessageKey {
+        match self {
+            Self::Approve => MessageKey("approvals"),
+            Self::Vouch => MessageKey("vouch-title"),
+        }
+    }
+
+    pub(super) fn purpose(self) -> ConsentPurpose {
+        match self {
+            Self::Approve => ConsentPurpose::Approval,
+            Self::Vouch => ConsentPurpose::Vouching,
+        }
+    }
+
+    /// Fails unless some policy has it.
+    pub fn require_offer(self, config: &RealmConfig) -> Result<(), AppError> {
+        let is_offered = match self {
+            Self::Approve => config
+                .policies
+                .iter()
+                .any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Manager)),
+            Self::Vouch => config.offers_vouching(),
+        };
+        if is_offered {
+            Ok(())
+        } else {
+            Err(AppError::new(ErrorCode::NotFound).with_message(text::TASK_NOT_OFFERED))
         }
     }
 }

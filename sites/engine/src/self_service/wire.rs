@@ -2,8 +2,8 @@
 
 use super::tasks::RequestedTask;
 use super::{
-    CurrentStep, SearchOutcome, SearchResponse, SelfService, SelfServiceRequest, SelfServiceResponse,
-    SubmitResponse,
+    CurrentStep, ObjectionOutcome, SearchOutcome, SearchResponse, SelfService, SelfServiceRequest,
+    SelfServiceResponse, SubmitResponse,
 };
 use crate::error::AppError;
 use crate::first_password::CODE_FIELD;
@@ -85,10 +85,15 @@ impl<T: VoterTransport> SelfService for T {
         }
     }
 
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError> {
+    async fn submit_objection(
+        &self,
+        visitor: &Visitor,
+        form: FormData,
+    ) -> Result<ObjectionOutcome, AppError> {
         match self.send(visitor, SelfServiceRequest::Object { form }).await? {
-            SelfServiceResponse::Objected { .. } => Ok(false),
-            SelfServiceResponse::OnlyAlerted => Ok(true),
+            SelfServiceResponse::Objected { .. } => Ok(ObjectionOutcome::Locked),
+            SelfServiceResponse::OnlyAlerted => Ok(ObjectionOutcome::OnlyAlerted),
+            SelfServiceResponse::ContactSuspended => Ok(ObjectionOutcome::ContactSuspended),
             _ => Err(unexpected_response()),
         }
     }
@@ -129,13 +134,11 @@ pub async fn dispatch(
             service.end_run(visitor, run).await?;
             SelfServiceResponse::Ended
         }
-        SelfServiceRequest::Object { form } => {
-            if service.submit_objection(visitor, form).await? {
-                SelfServiceResponse::OnlyAlerted
-            } else {
-                SelfServiceResponse::Objected { has_spared_passcode: false }
-            }
-        }
+        SelfServiceRequest::Object { form } => match service.submit_objection(visitor, form).await? {
+            ObjectionOutcome::Locked => SelfServiceResponse::Objected { has_spared_passcode: false },
+            ObjectionOutcome::OnlyAlerted => SelfServiceResponse::OnlyAlerted,
+            ObjectionOutcome::ContactSuspended => SelfServiceResponse::ContactSuspended,
+        },
         SelfServiceRequest::Former | SelfServiceRequest::FormerSubmit => {
             return Err(AppError::new(ErrorCode::BadInput));
         }

@@ -34,9 +34,16 @@ pub(crate) fn open<T: DeserializeOwned>(
     subject: KeyedHash,
     credential: &Credential,
 ) -> Option<CredentialPayload<T>> {
-    let context = Credential::context(subject, credential.id);
-    let plaintext = ports.vault.open(KeyPurpose::Credential, &context, &credential.content);
-    let plaintext = plaintext
-        .inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
+    open_content(ports, subject, credential.id, &credential.content)
+}
+
+pub(crate) fn open_content<T: DeserializeOwned>(
+    ports: &Ports,
+    subject: KeyedHash,
+    id: CredentialId,
+    content: &Sealed,
+) -> Option<CredentialPayload<T>> {
+    let plaintext = ports.vault.open(KeyPurpose::Credential, &Credential::context(subject, id), content);
+    let plaintext = plaintext.inspect_err(|error| tracing::warn!(%error, %id, "cannot open a credential"));
     serde_json::from_slice(&plaintext.ok()?).ok()
 }

@@ -52,6 +52,7 @@ impl MissingGroup {
             (Purpose::ProtectionException, Some(_)) => "The policy no longer serves its protected members.",
             (Purpose::ReminderException, _) => "Its members get reminders.",
             (Purpose::Leavers, _) => "Its members keep their methods.",
+            (Purpose::Deputies, _) => "Its members can no longer vouch as deputies.",
             (Purpose::OfflineComputers, _) => "Its computers get no offline reset.",
             (Purpose::Claim, _) | (_, Some(0)) => "It had no known members left.",
             (Purpose::PasswordPolicy, Some(_)) => {

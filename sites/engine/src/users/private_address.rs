@@ -20,7 +20,7 @@ impl PrivateAddress {
     pub(crate) fn find(ports: &Ports, subject: KeyedHash, stored: &StoredProfile) -> Option<Self> {
         if let Some(credential) = ports.consensus.local_state().private_address(subject) {
             let address = credential_content::open(ports, subject, credential)?.secret;
-            return Some(Self { address, is_guarded: true });
+            return Some(Self { address, is_guarded: credential.implies_factor() });
         }
         let StoredProfile::Profile(registered) = stored else { return None };
         let address = registered.profile.private_address.clone()?;

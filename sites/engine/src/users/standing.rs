@@ -14,7 +14,7 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMemberships, ScopePart};
-use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, ProofRequirement};
+use passquorum_domain::policy::workflow::{Activity, AuthenticationMethods, Factor, ProofRequirement};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
@@ -184,6 +184,19 @@ pub async fn privileged_requirement(
     let Some(matches) = find_by_ref(ports, config, user).await? else { return Ok(Some(requirement)) };
     let facts = read_facts(config, &matches).await?;
     Ok(facts.needs_more(config, facts.standing(config), methods).then_some(requirement))
+}
+
+/// Whether the user may be privileged, or is in a group of which this policy asks more. No contact or voucher serves them.
+pub(crate) async fn counts_as_privileged(
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    matches: &DirectoryMatches,
+) -> Result<bool, DirectoryError> {
+    let facts = read_facts(config, matches).await?;
+    let standing = facts.standing(config);
+    let list = policy.method_choice().map(Activity::AuthenticationMethods);
+    let needs_more = |step: &Activity| matches!(step, Activity::AuthenticationMethods(methods) if facts.needs_more(config, standing, methods));
+    Ok(standing.may_be_privileged() || policy.enabled_activities().chain(&list).any(needs_more))
 }
 
 /// The groups with a role on either site.

@@ -290,6 +290,7 @@ fn scope_input_name(path: &str, policy: &ManagementPolicy) -> Option<String> {
     let groups = [
         ("methods.privileged.groups", privileged.collect()),
         ("safeguards.protected_groups", policy.safeguards.protected_groups.clone()),
+        ("safeguards.deputies", policy.safeguards.deputies.clone()),
         ("helpdesk.groups", policy.helpdesk.groups.clone()),
         ("helpdesk.denied", policy.helpdesk.denied.clone()),
         ("enforcement.registration.except", except(&rules.registration)),

@@ -17,22 +17,27 @@ use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::configuration::settings::policy::{
-    GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, PROTECTED_GROUPS, SAFEGUARD_SETTINGS,
+    DEPUTIES, GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, PROTECTED_GROUPS,
+    SAFEGUARD_SETTINGS, VOUCHING,
 };
 
 const FIELD_PREFIX: &str = "safeguards";
 const PROTECTED_GROUPS_FIELD: &str = "safeguards.protected_groups";
-const SECTIONS: [(&str, &[Setting]); 4] = [
+const DEPUTIES_FIELD: &str = "safeguards.deputies";
+const SECTIONS: [(&str, &[Setting]); 5] = [
     ("Registration and the company network", LOCATION_SETTINGS),
     ("Helpdesk and notifications", IMPOSTOR_SETTINGS),
     ("Guessing", GUESS_LIMIT_SETTINGS),
     ("Accounts", SAFEGUARD_SETTINGS),
+    ("Vouching", &[VOUCHING]),
 ];
 
 pub(crate) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig) -> EditForm {
     let mut sections = Vec::from(SECTIONS.map(|(title, settings)| {
         FormSection::new(title, "", setting_inputs::inputs(FIELD_PREFIX, settings, &policy.safeguards))
     }));
+    let deputies = group_inputs(DEPUTIES_FIELD, config, &policy.safeguards.deputies);
+    sections.push(FormSection::new(DEPUTIES.label, DEPUTIES.hint, deputies));
     let groups = group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups);
     sections.push(FormSection::new(PROTECTED_GROUPS.label, PROTECTED_GROUPS.hint, groups));
     EditForm {
@@ -65,6 +70,7 @@ pub(crate) async fn submit_form(
         policy.safeguards = setting_inputs::read(&mut fields, FIELD_PREFIX, settings, &policy.safeguards);
     }
     policy.safeguards.protected_groups = read_groups(&mut fields, PROTECTED_GROUPS_FIELD, &config);
+    policy.safeguards.deputies = read_groups(&mut fields, DEPUTIES_FIELD, &config);
     let change = ConfigChange::PutPolicy(Box::new(policy.clone()));
     let edit = SubmittedEdit::new(&mut fields, change)?.allow_merge();
     editor.save(&context, &fields, edit, |problems| locate_problems(problems, &policy)).await

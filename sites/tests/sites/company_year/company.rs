@@ -7,9 +7,11 @@ use crate::daily_tasks::leader;
 use crate::factors::between;
 use crate::fakes::{self, World};
 use crate::helpdesk_tasks::{act, find, named};
+use crate::method_list::contacts;
 use crate::notify::enable_email;
 use crate::services;
 use crate::setup::{admitted, fill};
+use crate::sign_in::second_factor::group;
 use crate::staff::sign_in;
 use axum::{Extension, Router};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
@@ -34,6 +36,8 @@ use uuid::Uuid;
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const FINANCE: &str = "CN=Finance,DC=example,DC=com";
 const TOKEN_HOLDERS: &str = "CN=Token Holders,DC=example,DC=com";
+const DEPUTIES: &str = "CN=Deputies,DC=example,DC=com";
+pub(super) const CONTACT_DOMAIN: &str = "contact.example";
 const OFFICE: [u8; 4] = [10, 1, 2, 3];
 const HOME: [u8; 4] = [203, 0, 113, 9];
 const MAX_TASK_STEPS: usize = 100;
@@ -176,9 +180,17 @@ impl Company {
             user.record.dn = dn(&format!("CN={name},OU=Users,DC=example,DC=com"));
             user.record.upn = Some(format!("{name}@example.com"));
             user.record.email = employee.has_mailbox.then(|| format!("{name}@corp.example"));
-            let groups = [Some(group), employee.has_token.then(|| dn(TOKEN_HOLDERS))];
+            let groups = [
+                Some(group),
+                employee.has_token.then(|| dn(TOKEN_HOLDERS)),
+                employee.is_deputy.then(|| dn(DEPUTIES)),
+            ];
             user.groups = groups.into_iter().flatten().filter(|_| employee.has_joined).collect();
         });
+        let manager = employee
+            .manager
+            .map(|number| ((name.clone(), "manager".to_owned()), Employee::new(number).account));
+        self.world.directory.details.lock().unwrap().extend(manager);
     }
 
     pub(super) fn rename_groups(&mut self) {
@@ -200,7 +212,7 @@ impl Company {
             world.directory.edit(account, |user| user.groups.retain(|group| *group != dn(STAFF)));
         }
         world.directory.edit("bob", |user| {
-            user.groups = [STAFF, TOKEN_HOLDERS].map(dn).into();
+            user.groups = [STAFF, TOKEN_HOLDERS, DEPUTIES].map(dn).into();
             user.record.status.disabled = true;
         });
         if has_tokens {
@@ -211,6 +223,32 @@ impl Company {
                 config.policies.insert(0, holders);
             });
         }
+    }
+
+    pub(super) fn allow_vouching(&self) {
+        configure(&self.world, |config| {
+            for policy in &mut config.policies {
+                policy.safeguards.vouching = true;
+                policy.safeguards.deputies = vec![group("Deputies")];
+            }
+        });
+    }
+
+    pub(super) async fn import_contacts(&mut self, employees: &[&Employee]) {
+        let rows: Vec<_> = employees
+            .iter()
+            .map(|employee| (employee.account.clone(), format!("{}@{CONTACT_DOMAIN}", employee.id())))
+            .collect();
+        assert_eq!(contacts::import(&self.world, &rows).await.changes.len(), rows.len());
+        while self.world.consensus.state().unnotified_contacts().next().is_some() {
+            self.tasks.tick().await;
+            self.mail.send_all(&self.world);
+        }
+    }
+
+    pub(super) fn wait_for_passcode(&self) {
+        let delay = self.world.consensus.state().config().unwrap().policies[0].safeguards.passcode_delay;
+        self.world.clock.forward(delay.unwrap_or(Span(0)));
     }
 
     /// Its users need a passkey or two methods in the office too.
@@ -278,8 +316,7 @@ impl Company {
         if !page.html.contains("class=\"passcode\">") {
             return Err(format!("{} > {}", page_text(&decided), page_text(&page)));
         }
-        let delay = self.world.consensus.state().config().unwrap().policies[0].safeguards.passcode_delay;
-        self.world.clock.forward(delay.unwrap_or(Span(0)));
+        self.wait_for_passcode();
         Ok(between(&page, "class=\"passcode\">", "<").to_owned())
     }
 }

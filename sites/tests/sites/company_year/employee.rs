@@ -36,6 +36,12 @@ pub(super) struct Employee {
     pub(super) accepts_private_address: bool,
     /// A token of the company's RADIUS server.
     pub(super) has_token: bool,
+    /// Whether personnel has a private address of theirs, and the realm has that.
+    pub(super) has_contact: bool,
+    pub(super) manager: Option<usize>,
+    pub(super) is_deputy: bool,
+    /// The code that they have got for a colleague, and not yet handed over.
+    pub(super) vouched_code: Option<String>,
     pub(super) has_joined: bool,
     pub(super) is_in_finance: bool,
     pub(super) app_key: Option<String>,
@@ -66,6 +72,10 @@ impl Employee {
             preference: Preference::Recommended,
             accepts_private_address: false,
             has_token: false,
+            has_contact: false,
+            manager: None,
+            is_deputy: false,
+            vouched_code: None,
             has_joined: false,
             is_in_finance: false,
             app_key: None,

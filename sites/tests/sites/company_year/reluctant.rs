@@ -1,15 +1,17 @@
 //! A first year with reluctant employees, under the default safeguards: how many reset alone, and how many call.
 
+mod habits;
 mod staff;
 mod totals;
 
 use super::calendar::Random;
-use super::company::Company;
+use super::company::{CONTACT_DOMAIN, Company};
 use super::employee::Preference;
 use super::mail_server::is_invitation;
 use super::visit::{self, Refusal, Task};
 use super::{DAYS, number_from_env};
 use crate::helpdesk_tasks::by_method::subject;
+use habits::{Fate, Habits};
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -25,20 +27,37 @@ const EARLY_CHANGE_DAYS: u64 = 14;
 /// Twice what the calls of one year differ from their mean.
 const CALL_MARGIN: usize = 22;
 
+/// Personnel records a contact so long before its user starts.
+const CONTACT_LEAD_DAYS: u64 = 8;
+
 #[derive(Clone, Copy)]
 struct Variant {
     has_clients: bool,
     has_tokens: bool,
-    /// The computed mean at the full size.
-    calls: usize,
+    has_contacts: bool,
+    has_vouching: bool,
+    /// The computed means at the full size, in the order of [`Habits::ALL`].
+    calls: [usize; 3],
 }
 
 impl Variant {
+    const CLIENTS: Self = Self {
+        has_clients: true,
+        has_tokens: false,
+        has_contacts: false,
+        has_vouching: false,
+        calls: [82, 164, 37],
+    };
+    const VOUCHING: Self =
+        Self { has_contacts: true, has_vouching: true, calls: [21, 76, 4], ..Self::CLIENTS };
+
     fn named(name: &str) -> Self {
         let variants = [
-            ("clients", Self { has_clients: true, has_tokens: false, calls: 83 }),
-            ("no-clients", Self { has_clients: false, has_tokens: false, calls: 130 }),
-            ("existing-mfa", Self { has_clients: true, has_tokens: true, calls: 64 }),
+            ("clients", Self::CLIENTS),
+            ("no-clients", Self { has_clients: false, calls: [130, 202, 76], ..Self::CLIENTS }),
+            ("existing-mfa", Self { has_tokens: true, calls: [44, 87, 16], ..Self::CLIENTS }),
+            ("contacts", Self { has_contacts: true, calls: [44, 109, 16], ..Self::CLIENTS }),
+            ("vouching", Self::VOUCHING),
         ];
         variants.into_iter().find(|(known, _)| *known == name).unwrap().1
     }
@@ -47,31 +66,61 @@ impl Variant {
 struct ReluctantYear {
     company: Company,
     variant: Variant,
+    habits: Habits,
+    fate: Fate,
     staff: Vec<Person>,
     day: u64,
     violations: Vec<String>,
     passwords: Vec<(Timestamp, NewPassword)>,
-    /// Where each password was forgotten, and whether its user reset it alone.
-    forgotten: Vec<(Location, bool)>,
+    /// Where each password was forgotten, and how it was replaced.
+    forgotten: Vec<(Location, NewPassword)>,
     calls_by_cause: BTreeMap<&'static str, usize>,
 }
 
 impl ReluctantYear {
-    async fn start(variant: Variant, staff: Vec<Person>) -> Self {
+    async fn start(variant: Variant, habits: Habits, size: u64, seed: u64) -> Self {
+        let (mut staff, fate) = (staff::draw(size, &habits, &mut Random(seed)), Fate(seed));
+        for (number, Person { employee, .. }) in staff.iter_mut().enumerate() {
+            employee.has_token &= variant.has_tokens;
+            employee.has_contact = variant.has_contacts
+                && employee.has_phone
+                && fate.decides("on_record", habits.on_record, number, ());
+        }
         let mut company = Box::pin(Company::set_up(&[])).await;
         company.follow_rollout_guide(variant.has_tokens);
+        if variant.has_vouching {
+            staff::form_teams(&mut staff, size as usize, &habits, fate);
+            company.allow_vouching();
+        }
         for person in staff.iter().filter(|person| !person.is_hire) {
             company.create_account(&person.employee, company.world.clock.now().minus(Span::days(400)));
         }
         Self {
             company,
             variant,
+            habits,
+            fate,
             staff,
             day: 0,
             violations: Vec::new(),
             passwords: Vec::new(),
             forgotten: Vec::new(),
             calls_by_cause: BTreeMap::new(),
+        }
+    }
+
+    /// A hire with a contact gets their account then.
+    async fn import_contacts(&mut self, first_day: u64) {
+        let due: Vec<_> = self
+            .staff
+            .iter()
+            .filter(|person| person.employee.has_contact && person.joins == first_day)
+            .collect();
+        for hire in due.iter().filter(|person| person.is_hire) {
+            self.company.create_account(&hire.employee, self.company.world.clock.now());
+        }
+        if !due.is_empty() {
+            self.company.import_contacts(&Vec::from_iter(due.iter().map(|person| &person.employee))).await;
         }
     }
 
@@ -84,7 +133,7 @@ impl ReluctantYear {
         for person in &mut self.staff {
             if person.joins == self.day {
                 person.employee.has_joined = true;
-                if person.is_hire {
+                if person.is_hire && !person.employee.has_contact {
                     self.company.create_account(&person.employee, self.company.world.clock.now());
                 }
                 self.company.update_account(&person.employee);
@@ -109,10 +158,17 @@ impl ReluctantYear {
         self.company.mail.send_all(&self.company.world);
         let mut invitations = std::mem::take(&mut self.company.mail.delivered);
         invitations.retain(is_invitation);
-        for person in self.staff.iter_mut().filter(|person| person.reads_email) {
+        for (number, person) in self.staff.iter_mut().enumerate() {
             let employee = &person.employee;
-            if invitations.iter().any(|email| employee.receives(email))
-                || (employee.has_joined && !employee.has_mailbox)
+            let is_invited = |at_contact| {
+                invitations.iter().any(|email| {
+                    employee.receives(email) && email.to.as_str().ends_with(CONTACT_DOMAIN) == at_contact
+                })
+            };
+            let is_told = is_invited(false) || (employee.has_joined && !employee.has_mailbox);
+            if (is_told && person.reads_email)
+                || (is_invited(true)
+                    && self.fate.decides("follows_link", self.habits.follows_link, number, ()))
             {
                 person.plan_registration(self.day);
             }
@@ -142,7 +198,8 @@ impl ReluctantYear {
             let kind = match task {
                 Task::Reset => NewPassword::ResetAlone,
                 Task::UsePasscode(_) => NewPassword::AfterCall,
-                Task::Change | Task::Register => NewPassword::Changed,
+                Task::UseVouchedCode(..) => NewPassword::Vouched,
+                Task::Change | Task::Register | Task::Vouch(_) => NewPassword::Changed,
             };
             self.passwords.push((self.company.world.clock.now(), kind));
         }
@@ -154,13 +211,48 @@ impl ReluctantYear {
         result
     }
 
-    /// After one call, anybody registers fully.
-    async fn call_helpdesk(&mut self, number: usize, location: Location, cause: &'static str) {
-        *self.calls_by_cause.entry(cause).or_default() += 1;
+    /// The code of the first voucher who answers and gets one.
+    async fn find_voucher(&mut self, number: usize) -> Option<String> {
+        let (habits, fate, day) = (self.habits, self.fate, self.day);
+        let Person { vouchers, employee, .. } = &self.staff[number];
+        let (vouchers, account) = (vouchers.clone(), employee.account.clone());
+        for other in vouchers
+            .into_iter()
+            .filter(|_| fate.decides("tries_vouching", habits.tries_vouching, number, (day,)))
+        {
+            let voucher = &mut self.staff[other];
+            if other == number
+                || !voucher.is_at_work(day)
+                || !fate.decides("voucher_answers", habits.voucher_answers, number, (day, other))
+            {
+                continue;
+            }
+            voucher.employee.finds_codes = fate.decides("finds_codes", habits.finds_codes, other, (day,));
+            let workplace = voucher.employee.workplace;
+            if self.visit(other, Task::Vouch(&account), workplace).await.is_ok() {
+                self.company.wait_for_passcode();
+                return self.staff[other].employee.vouched_code.take();
+            }
+        }
+        None
+    }
+
+    /// With a voucher's code or the helpdesk's, anybody registers fully.
+    async fn get_help(&mut self, number: usize, location: Location, cause: &'static str) -> NewPassword {
         let employee = &mut self.staff[number].employee;
         if employee.preference == Preference::App {
             employee.preference = Preference::AppAndCodes;
         }
+        if let Some(code) = Box::pin(self.find_voucher(number)).await
+            && self
+                .visit(number, Task::UseVouchedCode(&code, cause.starts_with("knew the password")), location)
+                .await
+                .is_ok()
+        {
+            return NewPassword::Vouched;
+        }
+        *self.calls_by_cause.entry(cause).or_default() += 1;
+        let employee = &self.staff[number].employee;
         match Box::pin(self.company.assign_passcode(&employee.account)).await {
             Ok(passcode) => {
                 if let Err(refusal) = self.visit(number, Task::UsePasscode(&passcode), location).await {
@@ -169,6 +261,7 @@ impl ReluctantYear {
             }
             Err(page) => self.report(number, &format!("the helpdesk cannot help: {page}")),
         }
+        NewPassword::AfterCall
     }
 
     /// A lost app is replaced on the same occasion.
@@ -194,16 +287,17 @@ impl ReluctantYear {
             person.password_expires = self.day + PASSWORD_DAYS;
             return;
         }
-        let is_reset = self.reset(number, location, finds_codes).await;
-        self.forgotten.push((location, is_reset));
-        if !is_reset {
+        let outcome = if self.reset(number, location, finds_codes).await {
+            NewPassword::ResetAlone
+        } else {
             let cause = match location {
                 _ if !is_registered => "forgot, never registered",
                 Location::Outside => "forgot at home, too few methods at hand",
                 Location::Inside => "forgot in the office, no method at hand",
             };
-            self.call_helpdesk(number, location, cause).await;
-        }
+            self.get_help(number, location, cause).await
+        };
+        self.forgotten.push((location, outcome));
     }
 
     /// Only remote staff without a VPN need the site for this.
@@ -220,12 +314,22 @@ impl ReluctantYear {
         }
         let directory = &self.company.world.directory;
         directory.edit(&person.employee.account, |user| user.record.status.must_change_password = is_expired);
-        let finds_codes = person.luck.chance(60);
+        let finds_codes = person.luck.chance(self.habits.finds_codes);
         if self.visit(number, Task::Change, Location::Outside).await.is_err()
             && !self.reset(number, Location::Outside, finds_codes).await
+            && !self.register_and_change(number).await
         {
-            self.call_helpdesk(number, Location::Outside, "knew the password, which was expiring").await;
+            self.get_help(number, Location::Outside, "knew the password, which was expiring").await;
         }
+    }
+
+    /// The page sends an unregistered user with a contact to the registration.
+    async fn register_and_change(&mut self, number: usize) -> bool {
+        let employee = &self.staff[number].employee;
+        employee.has_contact
+            && !employee.has_registered()
+            && self.visit(number, Task::Register, Location::Outside).await.is_ok()
+            && self.visit(number, Task::Change, Location::Outside).await.is_ok()
     }
 
     async fn register_if_due(&mut self, number: usize) {
@@ -241,7 +345,7 @@ impl ReluctantYear {
             person.registers = Some(DAYS);
             let workplace = person.employee.workplace;
             if self.visit(number, Task::Register, workplace).await.is_err() {
-                self.call_helpdesk(number, workplace, "knew the password, wanted to register").await;
+                self.get_help(number, workplace, "knew the password, wanted to register").await;
             }
         }
     }
@@ -250,7 +354,10 @@ impl ReluctantYear {
         let today = self.day;
         Box::pin(self.register_if_due(number)).await;
         let person = &mut self.staff[number];
-        if person.loses_app == Some(today) && person.employee.app_key.is_some() {
+        if person.loses_phone == Some(today)
+            && (person.employee.app_key.is_some()
+                || self.fate.decides("loses_passkey", self.habits.loses_passkey, number, ()))
+        {
             person.employee.lose_phone();
         }
         if let Some(forgotten) = person.forgotten.iter().find(|forgotten| forgotten.day == today) {
@@ -262,8 +369,10 @@ impl ReluctantYear {
 
     fn describe_share(&self, is_counted: fn(Location) -> bool) -> String {
         let cases: Vec<_> = self.forgotten.iter().filter(|(location, _)| is_counted(*location)).collect();
-        let alone = cases.iter().filter(|(_, is_reset)| *is_reset).count();
-        format!("{alone} of {} ({}%)", cases.len(), (100 * alone + cases.len() / 2) / cases.len().max(1))
+        let [alone, vouched] = [NewPassword::ResetAlone, NewPassword::Vouched]
+            .map(|kind| cases.iter().filter(|(_, outcome)| *outcome == kind).count());
+        let percent = (100 * (alone + vouched) + cases.len() / 2) / cases.len().max(1);
+        format!("{alone} alone and {vouched} with a voucher, of {} ({percent}%)", cases.len())
     }
 }
 
@@ -271,18 +380,26 @@ impl ReluctantYear {
 async fn reluctant_employees_stay_within_a_budget_of_calls_and_the_reports_tell_the_truth() {
     let full_year = std::env::var("PASSQUORUM_FULL_YEAR").ok();
     let size = if full_year.is_some() { FULL_SIZE } else { SMALL_SIZE };
-    let variant = Variant::named(full_year.as_deref().unwrap_or("existing-mfa"));
+    let variant =
+        full_year.map_or(Variant { has_tokens: true, ..Variant::VOUCHING }, |name| Variant::named(&name));
+    let name = std::env::var("PASSQUORUM_YEAR_HABITS").unwrap_or_else(|_| "stated".to_owned());
+    let column = Habits::ALL.iter().position(|(known, _)| *known == name).unwrap();
     let seed = number_from_env("PASSQUORUM_YEAR_SEED", 1);
-    let staff = staff::draw(size, variant.has_tokens, &mut Random(seed as u64));
-    let mut year = ReluctantYear::start(variant, staff).await;
+    let mut year = Box::pin(ReluctantYear::start(variant, Habits::ALL[column].1, size, seed as u64)).await;
+    let lead = if variant.has_contacts { CONTACT_LEAD_DAYS } else { 0 };
+    for day in 0..lead {
+        Box::pin(year.company.start_day(day)).await;
+        Box::pin(year.import_contacts(day)).await;
+    }
     for day in 0..DAYS {
         year.day = day;
         year.update_directory();
-        Box::pin(year.company.start_day(day)).await;
+        Box::pin(year.company.start_day(lead + day)).await;
         // The users have just been counted. The periods overlap, so that no hour is left out.
         if day > 0 && day % 28 == 0 {
             Box::pin(year.compare_totals()).await;
         }
+        Box::pin(year.import_contacts(lead + day)).await;
         year.read_email();
         for number in 0..year.staff.len() {
             if year.staff[number].is_at_work(day) {
@@ -293,11 +410,14 @@ async fn reluctant_employees_stay_within_a_budget_of_calls_and_the_reports_tell_
     let calls: usize = year.calls_by_cause.values().sum();
     eprintln!("{}", year.violations.join("\n"));
     eprintln!("{size} employees, seed {seed}: {} violations", year.violations.len());
-    eprintln!("reset alone: {}", year.describe_share(|_| true));
+    eprintln!("without the helpdesk: {}", year.describe_share(|_| true));
     eprintln!("at home: {}", year.describe_share(|location| location == Location::Outside));
     eprintln!("calls: {calls} {:#?}", year.calls_by_cause);
     assert!(year.violations.is_empty(), "the first violation: {}", year.violations[0]);
     assert_eq!(year.company.mail.expired_codes, [""; 0], "codes did not arrive in time");
-    assert!(year.forgotten.iter().any(|(_, is_reset)| *is_reset), "too little happened in this year");
-    assert!(calls <= variant.calls + CALL_MARGIN, "{calls} calls are over the budget");
+    assert!(
+        year.forgotten.iter().any(|(_, outcome)| *outcome == NewPassword::ResetAlone),
+        "too little happened in this year"
+    );
+    assert!(calls <= variant.calls[column] + CALL_MARGIN, "{calls} calls are over the budget");
 }

@@ -22,6 +22,10 @@ pub(super) enum Task<'p> {
     Reset,
     Change,
     UsePasscode(&'p str),
+    /// With whether they know their password.
+    UseVouchedCode(&'p str, bool),
+    /// For the colleague with this account name.
+    Vouch(&'p str),
 }
 
 /// The page at which an employee got no further.
@@ -64,6 +68,7 @@ enum Method {
     EmailCode,
     App,
     PrivateAddress,
+    Contact,
     RecoveryCode,
 }
 
@@ -85,14 +90,15 @@ pub(super) async fn run(
     company.world.clock.forward(Span::minutes(1));
     let mut browser = company.browser(location);
     // A logon screen has no passkeys, so their users go to a browser.
-    let is_at_logon_screen = matches!(task, Task::Reset | Task::UsePasscode(_))
+    let is_at_logon_screen = matches!(task, Task::Reset | Task::UsePasscode(_) | Task::UseVouchedCode(..))
         && !matches!(employee.preference, Preference::Passkey | Preference::Recommended);
     let page = browser.get(if is_at_logon_screen { &company.published_path } else { "/self-service/" }).await;
     let slug = match task {
         Task::Register => "register",
         Task::Reset => "forgot-password",
         Task::Change => "change-password",
-        Task::UsePasscode(_) => "use-passcode",
+        Task::UsePasscode(_) | Task::UseVouchedCode(..) => "use-passcode",
+        Task::Vouch(_) => "vouch",
     };
     let mut visit = Visit { company, employee, browser, page, headings: Vec::new() };
     let mut steps = 0;
@@ -106,8 +112,10 @@ pub(super) async fn run(
     let Visit { company, employee, page, headings, .. } = visit;
     let stored_password = company.world.directory.user(&employee.account).password;
     let has_password = match task {
-        Task::Register => true,
-        Task::Reset | Task::Change | Task::UsePasscode(_) => stored_password != employee.password,
+        Task::Register | Task::Vouch(_) => true,
+        Task::Reset | Task::Change | Task::UsePasscode(_) | Task::UseVouchedCode(..) => {
+            stored_password != employee.password
+        }
     };
     employee.password = stored_password;
     if is_finished && has_password {
@@ -148,7 +156,7 @@ impl Visit<'_> {
     }
 
     async fn take_step(&mut self, task: Task<'_>) -> Option<()> {
-        let knows_password = matches!(task, Task::Register | Task::Change);
+        let knows_password = matches!(task, Task::Register | Task::Change | Task::UseVouchedCode(_, true));
         let current = self.employee.password.clone();
         if self.shows("class=\"outcome\"") {
             None
@@ -160,8 +168,16 @@ impl Visit<'_> {
         } else if self.shows(" name=\"password\"") && knows_password {
             self.enter("password", &current).await
         } else if self.shows(" name=\"passcode\"") && !self.has_field_for(Method::Token) {
-            let Task::UsePasscode(passcode) = task else { return None };
+            let (Task::UsePasscode(passcode) | Task::UseVouchedCode(passcode, _)) = task else { return None };
             self.enter("passcode", passcode).await
+        } else if let Task::Vouch(colleague) = task
+            && self.shows(" name=\"confirmed\"")
+        {
+            self.vouch(colleague).await
+        } else if let Task::UseVouchedCode(_, true) = task
+            && let Some(index) = self.attribute_before("Type my current password<", "value")
+        {
+            self.enter("method", &index).await
         } else if let Some(method) = self.choose_method(task) {
             self.prove(method).await
         } else if self.shows(" name=\"add-") {
@@ -172,6 +188,14 @@ impl Visit<'_> {
         } else {
             None
         }
+    }
+
+    async fn vouch(&mut self, colleague: &str) -> Option<()> {
+        let id = self.company.world.directory.user(colleague).record.user.guid.to_string();
+        let who = if self.shows(&id) { ("report", id.as_str()) } else { ("colleague", colleague) };
+        self.post(&[who, ("confirmed", "on")]).await?;
+        self.employee.vouched_code = self.shows("<pre class=\"shown\"").then(|| shown(&self.page).to_owned());
+        self.post(&[]).await
     }
 
     /// The first offered method that is at hand.
@@ -188,6 +212,7 @@ impl Visit<'_> {
             ),
             (Method::App, employee.app_key.is_some() && !employee.is_phone_lost),
             (Method::PrivateAddress, employee.has_private_address),
+            (Method::Contact, employee.has_contact),
             (Method::RecoveryCode, has_codes),
         ]
         .into_iter()
@@ -204,6 +229,7 @@ impl Visit<'_> {
             Method::RecoveryCode => self.page.takes("recovery-code"),
             Method::Token => self.page.heading() == "Token",
             Method::EmailCode | Method::PrivateAddress => self.page.has_message("mail-code-sent-title"),
+            Method::Contact => self.page.has_message("contact-code-title"),
         }
     }
 
@@ -212,6 +238,7 @@ impl Visit<'_> {
         let label = match method {
             Method::Token => "Token<",
             Method::EmailCode | Method::PrivateAddress => "Get a code by email<",
+            Method::Contact => "that my organisation has for me<",
             Method::Passkey | Method::App | Method::RecoveryCode => return None,
         };
         let name = self
@@ -233,7 +260,7 @@ impl Visit<'_> {
             Method::App => ("code", self.app_code(self.employee.app_key.as_ref()?)),
             Method::RecoveryCode => ("code", self.employee.recovery_codes.pop()?),
             Method::Token => ("passcode", "at-once".to_owned()),
-            Method::EmailCode | Method::PrivateAddress => {
+            Method::EmailCode | Method::PrivateAddress | Method::Contact => {
                 if !self.shows(" name=\"code\"") {
                     self.enter("send", "on").await?;
                 }
@@ -296,6 +323,8 @@ impl Visit<'_> {
             self.note_registration();
             return self.post(&[]).await;
         };
+        // Adding a method takes longer than the pause between two codes.
+        self.company.world.clock.forward(Span::seconds(30));
         if button != "add-private-address" || !self.shows(" name=\"address\"") {
             self.enter(&button, "on").await?;
         }

@@ -1,7 +1,7 @@
 //! The analysis of the ways in, against the engine: an attacker with some assets tries every task of a random realm.
 //!
 //! The attacker holds up to three things, and also registers with a manager's password, objects to every notice, writes a phone
-//! number into the directory, and uses custom workflows and old sessions. `policy audit` must name every attack that works, and
+//! number into the directory, and uses contacts, vouchers, custom workflows and old sessions. `policy audit` must name every attack that works, and
 //! nobody else may set the password of staff or a protected account. An honest owner who has lost the password and all methods must
 //! get back in with the help that the pages name.
 //!
@@ -143,6 +143,42 @@ fn each_tactic_gets_only_as_far_as_the_rules_allow() {
             ..recommended(preset).next().unwrap()
         }
         .with_tactic(tactic);
+        assert_result(&scenario, &play(&scenario), gets_in);
+    }
+}
+
+#[test]
+fn a_contact_or_its_import_never_counts_alone_and_a_voucher_reaches_no_privileged_account() {
+    use AttackAsset::{InsideAccess, Password, RecoveryCodes};
+    use CredentialHistory::{NeverHad, Registered, Removed};
+    use Tactic::{Contact, ImportToken, Voucher};
+    use VictimStanding::{Administrator, Ordinary, Protected, RealmOperator};
+    let cases = [
+        (Contact, Ordinary, NeverHad, vec![Password], true),
+        (ImportToken(6), Ordinary, NeverHad, vec![Password], false),
+        (Contact, Ordinary, Registered, vec![Password], false),
+        (Contact, Ordinary, NeverHad, vec![InsideAccess], false),
+        (Voucher, Ordinary, Registered, vec![InsideAccess], true),
+        (Voucher, Ordinary, Registered, vec![], false),
+        (Voucher, Protected, Registered, vec![InsideAccess], false),
+        (Contact, Ordinary, NeverHad, vec![], false),
+        (Contact, Ordinary, Registered, vec![], false),
+        (Contact, Ordinary, Removed, vec![Password], false),
+        (Contact, Ordinary, Registered, vec![RecoveryCodes], true),
+        (ImportToken(6), Ordinary, Registered, vec![RecoveryCodes], false),
+        (ImportToken(7), Ordinary, NeverHad, vec![InsideAccess], false),
+        (ImportToken(7), Ordinary, NeverHad, vec![Password], true),
+        (Contact, Administrator, NeverHad, vec![Password], false),
+        (Contact, Protected, NeverHad, vec![Password], false),
+        (Voucher, Ordinary, Registered, vec![Password], true),
+        (Voucher, Administrator, Registered, vec![InsideAccess], false),
+        (Voucher, RealmOperator, NeverHad, vec![InsideAccess], false),
+    ];
+    for (tactic, standing, credentials, assets, gets_in) in cases.into_iter().take(size(7, usize::MAX)) {
+        let assets = assets.into_iter().collect();
+        let scenario =
+            Scenario { standing, assets, credentials, ..recommended(PolicyPreset::Standard).next().unwrap() }
+                .with_tactic(tactic);
         assert_result(&scenario, &play(&scenario), gets_in);
     }
 }

@@ -75,7 +75,7 @@ async fn write_profile(world: &World, value: impl FnOnce(&DirectoryProfile) -> P
     world.directory.write_profile(&user.record.user, &current, Some(&value(&current))).await.unwrap();
 }
 
-async fn store_in_profile(world: &World, is_address_guarded: bool) {
+pub(crate) async fn store_in_profile(world: &World, is_address_guarded: bool) {
     let profile =
         QaProfile { private_address: HOME.parse().ok(), is_address_guarded, ..QaProfile::default() };
     let registered = RegisteredProfile { profile, requirements: RequirementsDigest::NONE };

@@ -91,7 +91,7 @@ fn check(change: &str, is_harmful: bool, Verdict { warnings, alerts }: &Verdict)
     (!is_right).then(|| format!("{change} is {kind}: {} alerts, warnings {warnings:?}", alerts.len()))
 }
 
-/// The released configuration that has every field, in the test's directory.
+/// The released configuration that has every field, with the later ones, in the test's directory.
 fn full_realm() -> (World, RealmConfig) {
     let json = include_str!("../../../../tests/golden/66eb5fee/config/config.json")
         .replace("00000000-0000-4000-8000-000000000001", &CONNECTION.to_string())
@@ -102,8 +102,11 @@ fn full_realm() -> (World, RealmConfig) {
         .replace("DC=demo,DC=example", "DC=example,DC=com");
     // A finalised realm has no webhook with a path in clear.
     let json = json.replace("https://siem.corp.example/", "https://siem.corp.example.");
-    let config: RealmConfig =
+    let mut config: RealmConfig =
         serde_json::from_str(&json.replace("example.ocsf-1.8", "example.ocsf")).unwrap();
+    let safeguards = &mut config.policies[0].safeguards;
+    (safeguards.vouching, safeguards.deputies) =
+        (true, vec![crate::sign_in::second_factor::group("Deputies")]);
     let world = World::new();
     for object in config.named_objects().into_iter().filter(|object| object.connection == CONNECTION) {
         if object.name.as_str().starts_with("OU=") {

@@ -53,6 +53,8 @@ fn every_input_of_cookies_passes() {
         revocation: Default::default(),
     };
     let progress = RunProgress {
+        added_proof: None,
+
         run: Uuid::from_u128(1),
         expires,
         policy: PolicyId(Uuid::from_u128(2)),

@@ -102,7 +102,9 @@ fn max_size_progress() -> RunProgress {
             address: Some(max_len_address()),
             tries: u32::MAX,
             rejected_form: None,
+            vouched: None,
         },
+        added_proof: serde_json::from_str(r#"[12,"s"]"#).unwrap(),
         skipped: (0..12).collect(),
         values: RunValues::default(),
         // No run has both.

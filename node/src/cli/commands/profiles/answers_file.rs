@@ -3,39 +3,30 @@
 //! one line leaves out only the user of that line.
 
 use super::code_page;
-use super::delimited::{self, InputRow, UNCLOSED_QUOTE_ERROR};
-use super::workbook;
-use crate::cli::commands::{CliError, escape_controls};
-use crate::host::bounded_file;
-use passquorum_sites_engine::profiles::answer_damage::{
-    AnswerStatistics, FORMULA_ERROR, find_damage, is_error_value,
-};
+
+use crate::cli::commands::{CliError, escape_controls, input_file};
+
+use passquorum_sites_engine::profiles::answer_damage::{AnswerStatistics, find_damage, is_error_value};
+use passquorum_table::delimited::InputRow;
+use passquorum_table::workbook::{self, FORMULA_ERROR};
+use passquorum_table::{MARKUP_ERROR, Table, is_markup};
 use passquorum_text::{eq_folded, strip_invisible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::stdin;
-use std::os::fd::AsFd as _;
+
 use std::path::Path;
-use zeroize::Zeroizing;
 
 /// The number of users in one request.
 const MAX_BATCH_USERS: usize = 100;
 /// A request ends after this many bytes. With one more user it still fits the API's 1 MiB.
 const BATCH_BYTES: usize = 256 * 1024;
 const MAX_FILE_MIB: u64 = 128;
+const MAX_UNPACKED_MIB: u64 = 512;
 const MAX_CELL_CHARACTERS: usize = 1000;
 /// A policy may ask for hundreds of answers, so their size is limited and not their number.
 const MAX_USER_KIB: usize = 512;
 /// The columns. Their order does not matter, and other columns are ignored.
 const COLUMN_NAMES: [&str; 3] = ["user", "question", "answer"];
-/// How many lines may precede the line with the column names.
-const MAX_LINES_BEFORE_HEADER: usize = 20;
-
-const MARKUP_ERROR: &str =
-    "this is HTML or XML, whatever its name says; open it in a spreadsheet and save it as xlsx";
-const EXTRA_CELLS_ERROR: &str =
-    "there are more cells than columns; put cells that contain a separator in quotation marks";
 
 #[derive(Debug, PartialEq)]
 pub(super) struct AnswersFile {
@@ -57,12 +48,7 @@ impl AnswersFile {
 }
 
 pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
-    let (name, input) = match file == Path::new("-") {
-        true => ("standard input".to_owned(), stdin().as_fd().try_clone_to_owned().map(File::from)),
-        false => (file.display().to_string(), File::open(file)),
-    };
-    let content = input.and_then(|input| bounded_file::read_limited(input, MAX_FILE_MIB));
-    let content = Zeroizing::new(content.map_err(|error| CliError::usage(format!("{name}: {error}")))?);
+    let (name, content) = input_file::read_table(file, MAX_FILE_MIB)?;
     let answers = parse(&content, &name, encoding)?;
     if answers.user_count() == 0 {
         return Err(CliError::usage(format!("{name}: there are no answers below the names of the columns")));
@@ -79,11 +65,10 @@ pub(super) fn parse(content: &[u8], name: &str, encoding: Option<&str>) -> Resul
 }
 
 fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
-    let sheets = workbook::read_sheets(content)?;
-    let found = sheets.iter().find_map(|sheet| Some((sheet, find_header(sheet.rows())?)));
-    let (sheet, (columns, rows)) = found.ok_or_else(missing_header_error)?;
-    // A cell beside the table is a note, not a sign of a wrong separator.
-    let mut answers = group_by_user(ColumnPositions { width: usize::MAX, ..columns }, rows);
+    let sheets = workbook::read_sheets(content, MAX_UNPACKED_MIB)?;
+    let found = sheets.iter().find_map(|sheet| Some((sheet, Table::in_sheet(sheet, read_header)?)));
+    let (sheet, table) = found.ok_or_else(missing_header_error)?;
+    let mut answers = group_by_user(table);
     for other in sheets.iter().filter(|other| other.name != sheet.name) {
         let sheet_name = escape_controls(&sheet.name);
         let other = escape_controls(&other.name);
@@ -99,17 +84,9 @@ fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
 
 fn parse_text(content: &[u8], encoding: Option<&str>) -> Result<AnswersFile, String> {
     let (text, assumption) = code_page::decode_text(content, encoding)?;
-    let separators = delimited::separators(&text);
-    let mut tables = separators.into_iter().filter_map(|separator| {
-        let (columns, _) = find_header(delimited::parse_rows(&text, separator, COLUMN_NAMES.len()))?;
-        // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
-        find_header(delimited::parse_rows(&text, separator, columns.width))
-    });
-    let (columns, rows) = tables.next().ok_or_else(|| {
-        let is_markup = ["<", "MIME-Version:"].iter().any(|start| text.trim_start().starts_with(start));
-        if is_markup { MARKUP_ERROR.to_owned() } else { missing_header_error() }
-    })?;
-    let mut answers = group_by_user(columns, rows);
+    let table = Table::in_text(&text, read_header)
+        .ok_or_else(|| if is_markup(&text) { MARKUP_ERROR.to_owned() } else { missing_header_error() })?;
+    let mut answers = group_by_user(table);
     answers.warnings.extend(assumption);
     Ok(answers)
 }
@@ -122,39 +99,34 @@ fn missing_header_error() -> String {
 #[derive(Clone, Copy)]
 struct ColumnPositions {
     columns: [usize; 3],
-    width: usize,
     /// A name that two columns have.
     duplicate_name: Option<&'static str>,
 }
 
-/// Finds the line that names the columns. Titles may precede it.
-fn find_header<R: Iterator<Item = InputRow>>(mut rows: R) -> Option<(ColumnPositions, R)> {
-    let positions = rows.by_ref().take(MAX_LINES_BEFORE_HEADER).find_map(|row| {
-        let indexes_of = |column: &'static str| {
-            let cells = row.cells.iter().enumerate();
-            cells
-                .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| eq_folded(cell, column)))
-                .map(|(index, _)| index)
-        };
-        let [Some(user), Some(question), Some(answer)] = COLUMN_NAMES.map(|column| indexes_of(column).next())
-        else {
-            return None;
-        };
-        let duplicate_name = COLUMN_NAMES.into_iter().find(|column| indexes_of(column).count() > 1);
-        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len(), duplicate_name })
-    })?;
-    Some((positions, rows))
+fn read_header(row: &InputRow) -> Option<ColumnPositions> {
+    let indexes_of = |column: &'static str| {
+        let cells = row.cells.iter().enumerate();
+        cells
+            .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| eq_folded(cell, column)))
+            .map(|(index, _)| index)
+    };
+    let [Some(user), Some(question), Some(answer)] = COLUMN_NAMES.map(|column| indexes_of(column).next())
+    else {
+        return None;
+    };
+    let duplicate_name = COLUMN_NAMES.into_iter().find(|column| indexes_of(column).count() > 1);
+    Some(ColumnPositions { columns: [user, question, answer], duplicate_name })
 }
 
-fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow>) -> AnswersFile {
+fn group_by_user(Table { header: positions, width, rows }: Table<'_, ColumnPositions>) -> AnswersFile {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
     let mut users: Vec<(String, Vec<Value>, usize)> = Vec::new();
     let mut errors = Vec::new();
     let mut invalid_users = BTreeSet::new();
     let mut nameless = 0_usize;
     let mut statistics = AnswerStatistics::default();
-    for row in rows.filter(|row| !row.is_empty()) {
-        match parse_row(positions, &row) {
+    for row in rows {
+        match parse_row(positions, width, &row) {
             Ok([user, question, answer]) => {
                 statistics.add(format!("line {}", row.line), &answer);
                 let index = *order.entry(user.to_lowercase()).or_insert_with(|| {
@@ -218,7 +190,11 @@ fn split_into_batches(users: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.
-fn parse_row(positions: ColumnPositions, row: &InputRow) -> Result<[String; 3], (Option<String>, String)> {
+fn parse_row(
+    positions: ColumnPositions,
+    width: Option<usize>,
+    row: &InputRow,
+) -> Result<[String; 3], (Option<String>, String)> {
     let cell = |index: usize| match row.cells.get(index) {
         Some(Ok(text)) if text.chars().nth(MAX_CELL_CHARACTERS).is_some() => {
             Err("a cell has more than 1,000 characters")
@@ -231,16 +207,8 @@ fn parse_row(positions: ColumnPositions, row: &InputRow) -> Result<[String; 3], 
     let user = user.map(|user| strip_invisible(&user).trim().to_owned());
     let user_name = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();
     let row_error = |reason: &str| (user_name.clone(), reason.to_owned());
-    if let Some(reason) = row
-        .cells
-        .iter()
-        .find_map(|cell| cell.as_ref().err().filter(|reason| **reason == UNCLOSED_QUOTE_ERROR))
-    {
+    if let Some(reason) = row.misalignment(width) {
         return Err(row_error(reason));
-    }
-    let mut extra_cells = row.cells.iter().skip(positions.width);
-    if extra_cells.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())) {
-        return Err(row_error(EXTRA_CELLS_ERROR));
     }
     let [user, question, answer] = match (user, question, answer) {
         (Ok(user), Ok(question), Ok(answer)) => [user, question, answer],

@@ -4,8 +4,8 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use super::answers_file::{AnswersFile, parse};
-use super::delimited::{InputRow, parse_rows, separators};
-use super::workbook;
+use passquorum_table::delimited::{InputRow, parse_rows, separators};
+use passquorum_table::workbook;
 use passquorum_text::decode;
 use serde_json::Value;
 

@@ -130,7 +130,7 @@ async fn post_and_print_credentials(
 }
 
 pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str) -> Result<(), CliError> {
-    let UserMethods { user, credentials, disputed_methods, has_open_objection } =
+    let UserMethods { user, credentials, disputed_methods, has_open_objection, recorded_contact } =
         serde_json::from_value(response)?;
     print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
     for CredentialJson { id, kind, name, added, last_used, codes_left, is_suspended } in credentials {
@@ -143,6 +143,9 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
         let used = last_used
             .map_or_else(|| "not used since".to_owned(), |at| format!("last used {}", format_date(at)));
         print_line(&format!("{id}  {kind}{detail}, added {}, {used}{suspension}", format_date(added)))?;
+    }
+    if let Some(contact) = recorded_contact {
+        print_line(&format!("recorded contact: {}", escape_controls(&contact.to_string())))?;
     }
     for method in disputed_methods {
         let status = if has_open_objection { "suspended" } else { outcome };

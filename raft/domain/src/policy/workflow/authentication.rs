@@ -102,9 +102,18 @@ pub enum CodeAddress {
     Private,
     /// The private address if the user has one, else the directory's.
     PrivateOrDirectory,
+    /// The address or number that personnel has recorded. It never counts alone, so no configuration can name it.
+    #[serde(skip_deserializing)]
+    RecordedContact,
 }
 
 impl CodeAddress {
+    /// Whether the code can go to the mailbox at work.
+    #[must_use]
+    pub fn may_be_at_work(self) -> bool {
+        matches!(self, Self::Directory | Self::PrivateOrDirectory)
+    }
+
     fn is_default(&self) -> bool {
         *self == Self::default()
     }

@@ -68,7 +68,11 @@ fn cooldown_end(record: &AuditRecord) -> Option<Timestamp> {
             record.at
         }
         // A passcode or a link can set a password until it expires.
-        AuditEvent::PasscodeAssigned { until } if is_by_helpdesk => until,
+        AuditEvent::PasscodeAssigned { until }
+            if is_by_helpdesk || matches!(record.actor, Actor::User(_)) =>
+        {
+            until
+        }
         // An operator may hold the token that sent it.
         AuditEvent::FirstPasswordLinkSent { until, .. } => until,
         _ => return None,

@@ -14,7 +14,9 @@ impl RealmState {
     /// Whether a grant still holds, as far as the state knows. The engine adds what only the directory knows.
     #[must_use]
     pub fn basis_holds(&self, kind: GrantKind, basis: &Basis) -> bool {
-        if basis.token_root.is_some_and(|root| self.is_disputed(root)) {
+        if basis.token_root.is_some_and(|root| self.is_disputed(root))
+            || basis.voucher().is_some_and(|(voucher, _)| self.is_voucher_disputed(voucher))
+        {
             return false;
         }
         let user = &basis.user;

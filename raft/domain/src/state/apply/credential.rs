@@ -11,9 +11,12 @@ use crate::authentication::session::SessionId;
 use crate::planted::{self, PlantedBug};
 use crate::state::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
+use crate::state::contact::RecordedContact;
+use crate::state::indexes::GenerationCounts;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{CredentialId, KeyedHash};
+use crate::types::sealed::Sealed;
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -50,7 +53,7 @@ impl RealmState {
     /// counts only while it is in the audit window.
     #[must_use]
     pub fn ever_had_factor(&self, subject: KeyedHash) -> bool {
-        if self.credentials(subject).next().is_some() {
+        if self.credentials(subject).any(Credential::implies_factor) {
             true
         } else if planted::is_active(PlantedBug::ForgetFormerFactors) {
             false
@@ -66,24 +69,27 @@ impl RealmState {
         self.credentials.iter().map(|((subject, _), credential)| (*subject, &**credential))
     }
 
-    /// The credentials under older keys than `sealing`. They begin with the user `from`, so that a caller who seals them again
-    /// part by part reads each only once.
+    /// The contents of credentials and contacts under older keys. Each kind begins with the user `from`, so that a caller who seals
+    /// them again part by part reads each only once.
     pub fn stale_credentials(
         &self,
         current_generation: u32,
         from: KeyedHash,
-    ) -> impl Iterator<Item = (KeyedHash, &Credential)> {
-        let stale: u64 =
-            self.credentials_by_generation.range(..current_generation).map(|(_, count)| count).sum();
+    ) -> impl Iterator<Item = (KeyedHash, CredentialId, &Sealed)> {
+        let count = |counts: &GenerationCounts| {
+            let stale: u64 = counts.range(..current_generation).map(|(_, count)| count).sum();
+            usize::try_from(stale).unwrap_or(usize::MAX)
+        };
+        let is_stale = move |(.., content): &(_, _, &Sealed)| {
+            content.generation().is_some_and(|generation| generation < current_generation)
+        };
         let first = (from, CredentialId(Uuid::nil()));
-        self.credentials
-            .range(first..)
-            .chain(self.credentials.range(..first))
-            .filter(move |(_, credential)| {
-                credential.content.generation().is_some_and(|generation| generation < current_generation)
-            })
-            .take(usize::try_from(stale).unwrap_or(usize::MAX))
-            .map(|((subject, _), credential)| (*subject, &**credential))
+        let credentials = self.credentials.range(first..).chain(self.credentials.range(..first));
+        let credentials = credentials.map(|((subject, id), credential)| (*subject, *id, &credential.content));
+        let contacts = self.contacts.range(from..).chain(self.contacts.range(..from));
+        let contacts = contacts.map(|(subject, contact)| (*subject, contact.id, &contact.content));
+        let contacts = contacts.filter(is_stale).take(count(&self.contact_index.generations));
+        credentials.filter(is_stale).take(count(&self.credentials_by_generation)).chain(contacts)
     }
 }
 
@@ -168,7 +174,7 @@ impl ApplyContext<'_> {
         if run.is_some() && !is_replaced {
             self.record_loss(subject, TrustLoss::Method((&*removed).into()));
         }
-        if self.state.credentials(subject).next().is_none() {
+        if removed.implies_factor() && !self.state.credentials(subject).any(Credential::implies_factor) {
             self.mark_had_factor(subject);
         }
         Ok(CommandEffect::Done)
@@ -231,6 +237,8 @@ impl ApplyContext<'_> {
         for ResealedCredential { subject, id, content } in resealed {
             if let Some(existing) = self.state.credentials.get(&(subject, id)) {
                 self.put_credential(subject, Credential { content, ..Credential::clone(existing) });
+            } else if let Some(existing) = self.state.contact(subject).filter(|contact| contact.id == id) {
+                self.put_contact(subject, RecordedContact { content, ..existing.clone() });
             }
         }
         Ok(CommandEffect::Done)

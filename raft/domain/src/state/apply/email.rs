@@ -64,6 +64,11 @@ impl ApplyContext<'_> {
         if content.0.as_bytes().len() > QueuedEmail::MAX_CONTENT_BYTES {
             return Err(Rejection::TooLarge);
         }
+        self.check_key(content)
+    }
+
+    /// Refuses a value that no key of the realm opens.
+    pub(super) fn check_key(&self, content: &Sealed) -> Result<(), Rejection> {
         let keys = self.state.keys.as_ref().ok_or(Rejection::NoRealm)?;
         if content.generation().is_some_and(|generation| !keys.contains(generation)) {
             return Err(Rejection::KeysChanged);

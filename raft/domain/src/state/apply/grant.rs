@@ -60,7 +60,16 @@ impl ApplyContext<'_> {
         if !self.state.basis_holds(kind, &basis) {
             return Err(Rejection::NotFound);
         }
+        let vouching = match (&step, basis.voucher()) {
+            (GrantStep::Passcode(code), Some((voucher, _))) => {
+                Some(self.check_vouching(voucher, code).map(|()| voucher)?)
+            }
+            _ => None,
+        };
         let effect = self.apply_action(step.without_basis(subject))?;
+        if let Some(voucher) = vouching {
+            self.record_vouching(voucher, subject);
+        }
         self.update_trust(subject, |record| drop(record.bases.insert(kind, basis)));
         Ok(effect)
     }

@@ -206,6 +206,7 @@ impl ApplyContext<'_> {
         self.audit(AuditEvent::Objected { until: at.plus(Objection::LOCK_DURATION) }, Some(subject));
         self.end_runs_and_sessions(subject, None);
         self.record_loss(subject, TrustLoss::Account { by_operator: None });
+        self.bar_vouchers(subject);
         self.revoke_lost_tokens();
         self.queue_notices(subject, alerts);
         Ok(CommandEffect::Done)
@@ -213,14 +214,13 @@ impl ApplyContext<'_> {
 
     pub(super) fn clear_objection(&mut self, subject: KeyedHash) -> CommandOutcome {
         let is_open = self.state.has_open_objection(subject, self.at);
-        let record = self
-            .state
-            .edit()
-            .objections()
-            .get_mut(&subject)
-            .filter(|_| is_open)
-            .ok_or(Rejection::NotFound)?;
-        record.clear();
+        if !self.clear_contact_objection(subject) && !is_open {
+            return Err(Rejection::NotFound);
+        }
+        if let Some(record) = self.state.edit().objections().get_mut(&subject).filter(|_| is_open) {
+            record.clear();
+            self.release_vouchers(subject);
+        }
         self.audit(AuditEvent::ObjectionCleared, Some(subject));
         Ok(CommandEffect::Done)
     }

@@ -8,6 +8,7 @@ use crate::email::EmailResult;
 use crate::state::RealmState;
 use crate::state::approval::ApprovalEvent;
 use crate::state::backups::BackupEvent;
+use crate::state::contact::ContactEvent;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::types::sealed::Sealed;
@@ -162,6 +163,9 @@ impl AuditEvent {
             Self::LockLifted => "attempt.unlock",
             Self::Objected { .. } => "user.object",
             Self::ObjectionCleared => "objection.clear",
+            Self::Contact(ContactEvent::Recorded(_)) => "contact.record",
+            Self::Contact(ContactEvent::Notified(_)) => "contact.notify",
+            Self::Contact(ContactEvent::Suspended) => "contact.object",
             Self::SelfServiceLocked { .. } => "attempt.lock",
             Self::PasswordChangeForced(_) => TicketKind::MustChange.flat_name(),
             Self::Unregistered(_) => "profile.remove",

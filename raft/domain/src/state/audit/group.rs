@@ -1,6 +1,7 @@
 //! The group of each audit event, by which webhooks select events.
 
 use super::AuditEvent;
+use crate::state::contact::ContactEvent;
 use crate::state::outcome::Rejection;
 use crate::webhook::EventGroup;
 
@@ -50,6 +51,7 @@ impl AuditEvent {
             | Self::ChallengeAnswered
             | Self::ChallengeRefused
             | Self::AnswersShown { .. }
+            | Self::Contact(ContactEvent::Recorded(_) | ContactEvent::Notified(_))
             | Self::NotificationsChosen => EventGroup::Accounts,
             Self::AttemptCounted { .. }
             | Self::AttemptSucceeded
@@ -57,6 +59,7 @@ impl AuditEvent {
             | Self::LockLifted
             | Self::Objected { .. }
             | Self::ObjectionCleared
+            | Self::Contact(ContactEvent::Suspended)
             | Self::SelfServiceLocked { .. }
             | Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => EventGroup::Lockouts,
             Self::ConfigChanged(_)

@@ -1,7 +1,9 @@
 //! The feature level from which each action may be proposed.
 
 use super::Action;
+use crate::authentication::credential::CredentialChange;
 use crate::state::audit::AuditEvent;
+use crate::state::token::ApiScope;
 use crate::types::feature_level::FeatureLevel;
 
 impl Action {
@@ -34,7 +36,10 @@ impl Action {
             Self::ReviewRecoveryCodes(_) => FeatureLevel::TWELFTH,
             Self::Backup(change) if change.needs_twelfth_level() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_sealed_webhook_path() => FeatureLevel::TWELFTH,
-            Self::SealWebhookPath(_) => FeatureLevel::TWELFTH,
+            Self::EditConfig { change, .. } if change.0.has_vouching() => FeatureLevel::TWELFTH,
+            Self::SealWebhookPath(_) | Self::Contact(_) => FeatureLevel::TWELFTH,
+            Self::CreateApiToken(token) if token.scopes.contains(&ApiScope::Contacts) => FeatureLevel::TWELFTH,
+            Self::ChangeCredential { change: CredentialChange::Add(credential), .. } if !credential.implies_factor() => FeatureLevel::TWELFTH,
             _ => FeatureLevel::FLOOR,
         }
     }

@@ -3,6 +3,7 @@
 use super::Action;
 use crate::state::backups::{BackupChange, BackupKeyStep};
 use crate::state::bulk_task::BulkStep;
+use crate::state::contact::ContactChange;
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
 use crate::state::offline::OfflineChange;
@@ -64,6 +65,7 @@ impl Action {
                     | Self::NoteRadiusServer { .. }
                     | Self::RecordIdOwners(OwnerRecord::Owned { .. })
                     | Self::Object(_)
+                    | Self::Contact(ContactChange::Object(_))
                     | Self::RememberClaimedStaff { .. }
                     | Self::Backup(
                         BackupChange::Manual { .. }

@@ -1,6 +1,7 @@
 //! Which actions matter if all voters are set back in time.
 
 use super::Action;
+use crate::state::contact::ContactChange;
 
 impl Action {
     /// Whether its loss could bring something back, such as a used code or a removed method. That is assumed of every action that
@@ -33,7 +34,7 @@ impl Action {
                 | Self::ClaimMail { .. }
                 | Self::CloseMail { .. }
                 | Self::PutOffMail { .. }
-                | Self::DailyTask { .. }
+                | Self::DailyTask { .. } | Self::Contact(ContactChange::Notify(_))
                 | Self::MoveWebhook { .. }
                 | Self::NoteTokenUse(_)
                 | Self::NoteRadiusServer { .. }

@@ -50,6 +50,9 @@ impl RealmState {
             typed_names,
             recent_events,
             user_allowances,
+            contacts,
+            contact_objections,
+            vouchers,
             // Place::Methods, through an accessor.
             credentials: _,
             recovered_codes: _,
@@ -102,6 +105,7 @@ impl RealmState {
             revoked_computers: _,
             streaks_by_length: _,
             credentials_by_generation: _,
+            contact_index: _,
             open_tickets: _,
             label_bytes: _,
             client_requests: _,
@@ -135,6 +139,7 @@ impl RealmState {
             Place::Notifications => {
                 add(disabled_notifications.contains_key(&subject), CellKey::TurnedOff(subject))
             }
+            Place::Contact => add(contacts.contains_key(&subject), CellKey::Contact(subject)),
             Place::Invitation => add(invitations.contains_key(&subject), CellKey::Invitation(subject)),
             Place::Absence => add(absences.contains_key(&subject), CellKey::Absence(subject)),
             Place::Emails => {
@@ -168,6 +173,8 @@ impl RealmState {
             }
             Place::Protection => {
                 add(objections.contains_key(&subject), CellKey::Objection(subject));
+                add(contact_objections.contains_key(&subject), CellKey::ContactObjection(subject));
+                add(vouchers.contains_key(&subject), CellKey::Voucher(subject));
                 add(claimed_staff.contains_key(&subject), CellKey::ClaimedStaff(subject));
                 add(had_factor.contains_key(&subject), CellKey::HadFactor(subject));
                 add(approver_cooldowns.contains_key(&subject), CellKey::ApproverCooldown(subject));

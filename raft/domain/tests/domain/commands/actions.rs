@@ -23,6 +23,7 @@ use passquorum_domain::state::approval::ApprovalChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::bulk_task::BulkStep;
 use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, PromisedEmails};
+use passquorum_domain::state::contact::{ContactChange, ContactKind, ContactNotice, RecordedContact};
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
@@ -37,7 +38,7 @@ use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{
     ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId,
-    PolicyId, RequestId, Revision, TicketId, WebhookId,
+    KeyedHash, PolicyId, RequestId, Revision, TicketId, WebhookId,
 };
 use uuid::Uuid;
 
@@ -271,6 +272,7 @@ impl Draw<'_> {
             IssueHelpdeskPasscode(self.helpdesk_passcode()),
             WithdrawPasscode(subject),
             Object(Box::new(self.objection())),
+            3 * Contact(self.contact_change(subject)),
             5 * Trust(subject, Box::new(self.trust_change(subject))),
             10 * Approval(self.approval_change(subject)),
             RevokeProofs { subject, by: self.maybe(self.run()) },
@@ -326,6 +328,17 @@ impl Draw<'_> {
     fn email_code(&self) -> Box<NewEmailCode> {
         let (subject, secret) = (self.user(), self.secret());
         Box::new(NewEmailCode { subject, secret, life: self.span(), mail: self.email() })
+    }
+
+    fn contact_change(&self, subject: KeyedHash) -> ContactChange {
+        let (id, content) = (self.id(CredentialId), self.sealed());
+        let kind = self.maybe(self.pick(&[ContactKind::Address, ContactKind::Number]));
+        let stored = self.state.contact(subject).map_or(id, |contact| contact.id);
+        one_of!(self, ContactChange:
+            2 * Record(vec![(subject, RecordedContact { id, kind, content: content.clone(), serves_from: None })]),
+            2 * Notify(vec![ContactNotice { subject, id: stored, content: content.clone(), emails: self.email().into_iter().collect() }]),
+            Object(self.objection()),
+        )
     }
 
     fn policy(&self) -> Option<PolicyId> {

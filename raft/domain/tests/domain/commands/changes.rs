@@ -3,7 +3,7 @@
 use super::draw::{Draw, OPERATOR, one_of};
 use super::user;
 use passquorum_domain::authentication::call::{CallGrant, CallRequest, CallStep};
-use passquorum_domain::authentication::grant::{MaskedAccount, MethodId};
+use passquorum_domain::authentication::grant::{Basis, MaskedAccount, MethodId, Sponsor, SponsorRole};
 use passquorum_domain::authentication::objection::NewObjection;
 use passquorum_domain::authentication::passcode::{HelpdeskPasscode, LinkTerms, NewLink};
 use passquorum_domain::authentication::revocation::PasswordDate;
@@ -192,6 +192,15 @@ impl Draw<'_> {
         NewObjection { subject: self.user(), notified_at, is_staff: self.flag(), alerts }
     }
 
+    fn vouched_basis(&self, subject: KeyedHash) -> Basis {
+        let account = MaskedAccount { connection: self.connection(), masked_guid: [1; 16] };
+        let role = Some(SponsorRole::Voucher(account, self.id(PolicyId)));
+        Basis {
+            sponsors: vec![Sponsor { party: self.state.party(user(3)), role }],
+            ..self.state.new_basis(subject)
+        }
+    }
+
     pub(super) fn trust_change(&self, subject: KeyedHash) -> TrustChange {
         let grant_step = || {
             one_of!(self, GrantStep:
@@ -203,7 +212,7 @@ impl Draw<'_> {
         };
         let method = self.state.credentials(subject).next().map_or(MethodId::Answers, MethodId::from);
         one_of!(self, TrustChange:
-            2 * Grant(grant_step(), JsonDocument(self.state.new_basis(subject))),
+            3 * Grant(grant_step(), JsonDocument(self.pick(&[self.state.new_basis(subject), self.vouched_basis(subject)]))),
             Object {
                 objection: self.objection(),
                 account: MaskedAccount { connection: self.connection(), masked_guid: self.guid().0 },

@@ -3,11 +3,12 @@
 
 use crate::activity::{handler, private_address};
 use crate::error::AppError;
-use crate::methods::choice::ChoiceRules;
+use crate::methods::choice::{ChoiceRules, is_contact};
 use crate::methods::factor_status::FactorStatus;
 use crate::run::RunContext;
 use crate::users::standing;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods};
+use passquorum_domain::state::contact::ContactKind;
 
 /// A method with its place among the offered ones.
 pub(super) type OfferedMethod<'m> = (u8, &'m AuthenticationMethod);
@@ -47,6 +48,13 @@ impl<'m> RemainingMethods<'m> {
             settings: &context.config().general.factors,
             is_privileged: privileged.is_some(),
             ever_had_factor: methods.questions_fade && ever_had_factor(context).await?,
+            is_contact_a_number: context
+                .app
+                .ports
+                .consensus
+                .local_state()
+                .contact(context.subject())
+                .is_some_and(|contact| contact.kind == Some(ContactKind::Number)),
         };
         let mut eligible = with_indices(&methods.offered);
         eligible.retain(|(_, method)| rules.accepts(method));
@@ -62,7 +70,8 @@ impl<'m> RemainingMethods<'m> {
         let mut usable = Vec::new();
         for (index, method) in others {
             if handler(&method.to_activity()).obstacle(context).await?.is_none()
-                && (!methods.is_supplement(method) || private_address::is_second_method(context).await?)
+                && (!methods.is_supplement(method)
+                    || has_second_address(context).await? != is_contact(method))
             {
                 usable.push((index, method));
             }
@@ -78,4 +87,9 @@ impl<'m> RemainingMethods<'m> {
 async fn ever_had_factor(context: &RunContext<'_>) -> Result<bool, AppError> {
     let state = context.app.ports.request_state().await?;
     Ok(context.factor_status(&state).await? != FactorStatus::NeverHad)
+}
+
+/// A recorded contact replaces no address that the user has confirmed.
+async fn has_second_address(context: &RunContext<'_>) -> Result<bool, AppError> {
+    Ok(context.config().general.email.is_some() && private_address::is_second_method(context).await?)
 }

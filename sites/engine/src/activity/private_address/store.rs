@@ -1,5 +1,5 @@
-//! Stores a private address. It stays where it is. A first one becomes a credential if it is the user's second method outside, and
-//! otherwise goes into their sealed profile, whose questions stay unchanged.
+//! Stores a private address as a credential. One in an older profile is removed there when it changes. Below feature level 12 it stays
+//! in the profile, and so does one that is no second method outside.
 
 use crate::activity::{edit_profile, hooks};
 use crate::error::AppError;
@@ -8,7 +8,7 @@ use crate::methods::guard::ChangePermit;
 use crate::methods::{credential_changes, credentials};
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use crate::profiles::stored_answers;
-use crate::run::{NextStep, RunContext, StepResult, prepare_email_removal};
+use crate::run::{NextStep, RunContext, StepResult, prepare_email_removal, remove_email_separately};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailAddress;
@@ -27,9 +27,10 @@ pub(super) enum AddressStore {
 impl AddressStore {
     pub(super) async fn read(context: &RunContext<'_>) -> Result<Self, AppError> {
         let (ports, user) = (&context.app.ports, context.require_user()?);
+        let is_new_in_realm = ports.has_safe_defaults()
+            || (context.config().takes_private_address(context.policy()?) && is_guarded(context));
         let is_credential = ports.consensus.local_state().private_address(context.subject()).is_some()
-            || (context.config().takes_private_address(context.policy()?)
-                && is_guarded(context)
+            || (is_new_in_realm
                 && !profile_store::read(ports, &*context.open_directory(user).await?, user)
                     .await?
                     .has_private_address());
@@ -47,15 +48,24 @@ impl AddressStore {
         permit: ChangePermit,
         address: Option<EmailAddress>,
     ) -> Result<StepResult, AppError> {
-        if let Self::Profile(profile) = self {
-            return profile.save_address(context, permit, address).await;
-        }
+        let former = match self {
+            Self::Profile(profile) if address.is_none() || !context.app.ports.has_safe_defaults() => {
+                return profile.save_address(context, permit, address).await;
+            }
+            Self::Profile(profile) => Some(profile),
+            Self::Credential => None,
+        };
         // The script or command around the activity may refuse the user.
         let result = hooks::execute(context, Box::pin(async { Ok(StepResult::changed()) })).await?;
         match (&result.next, address) {
             (NextStep::Advance(_), Some(address)) => {
+                // First, or it would return with the removal of the new one.
+                if let Some(profile) = former {
+                    profile.remove_address(context, permit.clone()).await?;
+                }
                 let claim = context.identity_claim(&CredentialKind::PrivateAddress);
-                credential_changes::add_private_address(&claim, &permit, &address).await?;
+                credential_changes::add_private_address(&claim, &permit, &address, is_guarded(context))
+                    .await?;
             }
             (NextStep::Advance(_), None) => remove_credential(context, &permit).await?,
             _ => {}
@@ -124,7 +134,18 @@ impl CurrentProfile {
         hooks::execute_ticketed(context, ticketed, edit_profile::step_result).await
     }
 
-    pub(super) fn prepare_write(
+    /// Removes the address beside the step's own work.
+    pub(super) async fn remove_address(
+        self,
+        context: &RunContext<'_>,
+        permit: ChangePermit,
+    ) -> Result<(), AppError> {
+        let Some(former) = self.registered.profile.private_address.clone() else { return Ok(()) };
+        let work = self.prepare_write(context, permit, None)?;
+        remove_email_separately(context, former, TicketKind::WritePrivateAddress, work).await
+    }
+
+    fn prepare_write(
         self,
         context: &RunContext<'_>,
         permit: ChangePermit,

@@ -8,9 +8,9 @@ mod helpdesk;
 
 use super::AttackAsset;
 use super::victim::Victim;
-use crate::methods::choice::ChoiceRules;
+use crate::methods::choice::{ChoiceRules, is_contact};
 use crate::methods::credential_kind;
-use crate::run::after_passcode;
+use crate::run::{added_proof, after_passcode};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::MessageChannel;
 use passquorum_domain::email::NoticeRecipients;
@@ -37,6 +37,7 @@ pub(super) enum AttackGain {
     /// A method of their own on the user's account.
     RegisteredMethod(RegistrableMethod),
     Passcode,
+    VouchedCode,
     SeenAnswers,
     DemandedQuestions,
     /// The user has no credential any more. It alone can close a way, so the attacker takes the gains above first.
@@ -54,6 +55,7 @@ pub(super) struct AttackStep<'c> {
 enum AttackSurface<'c> {
     Workflow(&'c str),
     Helpdesk,
+    Vouching,
     EditedPolicy,
 }
 
@@ -72,7 +74,7 @@ impl fmt::Display for AttackStep<'_> {
             AttackGain::RegisteredMethod(RegistrableMethod::RecoveryCodes) => "create recovery codes",
             AttackGain::RegisteredMethod(RegistrableMethod::PrivateAddress) => "register an email address",
             AttackGain::RegisteredMethod(RegistrableMethod::Questions) => "choose new answers",
-            AttackGain::Passcode => "get a passcode",
+            AttackGain::Passcode | AttackGain::VouchedCode => "get a passcode",
             AttackGain::SeenAnswers => "see the answers",
             AttackGain::NoCredentials => "remove all methods",
             AttackGain::DemandedQuestions => "require new questions",
@@ -82,6 +84,7 @@ impl fmt::Display for AttackStep<'_> {
         match self.surface {
             AttackSurface::Workflow(workflow) => write!(f, " in {workflow}"),
             AttackSurface::Helpdesk => f.write_str(" at the helpdesk"),
+            AttackSurface::Vouching => f.write_str(" as a manager or deputy"),
             AttackSurface::EditedPolicy => f.write_str(" after a change of the policy"),
         }
     }
@@ -93,6 +96,10 @@ pub(super) struct PlannedWorkflow {
     steps: Vec<Activity>,
     location: Location,
     allows_first_registration: bool,
+    /// Whether it would inside, and so does after a code to the recorded contact.
+    registers_by_contact: bool,
+    /// What completes a voucher's passcode here.
+    vouched_code_proofs: Option<AuthenticationMethods>,
 }
 
 pub(super) fn plan_workflows(
@@ -104,12 +111,17 @@ pub(super) fn plan_workflows(
     for location in [Location::Inside, Location::Outside] {
         let open =
             policy.workflows.iter().filter(|workflow| workflow.enabled && policy.is_open(workflow, location));
-        planned.extend(open.map(|workflow| PlannedWorkflow {
-            name: workflow.display_name().to_owned(),
-            notices: workflow.notices.unwrap_or(policy.notices),
-            steps: after_passcode::plan_after_passcode(config, policy, workflow, location, now),
-            location,
-            allows_first_registration: policy.safeguards.allows_first_registration(location, now),
+        planned.extend(open.map(|workflow| {
+            PlannedWorkflow {
+                name: workflow.display_name().to_owned(),
+                notices: workflow.notices.unwrap_or(policy.notices),
+                steps: after_passcode::plan_after_passcode(config, policy, workflow, location, now),
+                location,
+                allows_first_registration: policy.safeguards.allows_first_registration(location, now),
+                registers_by_contact: policy.safeguards.allows_first_registration(Location::Inside, now),
+                vouched_code_proofs: (location == Location::Outside && policy.allows_vouching())
+                    .then(|| added_proof::vouched_code_proofs(config, policy, now)),
+            }
         }));
     }
     planned
@@ -195,8 +207,12 @@ impl<'c> AttackScenario<'c> {
                 .helpdesk_gains(&attacker)
                 .into_iter()
                 .map(|gain| AttackStep { gain, surface: AttackSurface::Helpdesk });
+            let vouching = self
+                .reaches_ordinary_user(&attacker, AttackAsset::Voucher)
+                .then_some(AttackStep { gain: AttackGain::VouchedCode, surface: AttackSurface::Vouching });
             let possible = workflow_steps
                 .chain(helpdesk_steps)
+                .chain(vouching.filter(|_| self.policy.allows_vouching()))
                 .filter(|step| is_allowed(step.gain) && !attacker.gains.contains(&step.gain));
             let next = possible.min_by_key(|step| (step.gain != password, step.gain))?;
             attacker.gains.insert(next.gain);
@@ -218,7 +234,14 @@ impl<'c> AttackScenario<'c> {
                 gains.push(AttackGain::RegisteredMethod(RegistrableMethod::Questions));
             }
             let passes = match activity {
-                Activity::AuthenticateWithPassword(_) => attacker.has_asset(AttackAsset::Password),
+                Activity::AuthenticateWithPassword(_) => {
+                    if workflow.registers_by_contact
+                        && self.reaches_ordinary_user(attacker, AttackAsset::RecordedContact)
+                    {
+                        passes_guard = self.passes_guard(attacker, true);
+                    }
+                    attacker.has_asset(AttackAsset::Password)
+                }
                 Activity::ChangePassword(_) => {
                     let changes = attacker.has_asset(AttackAsset::Password)
                         && (!self.policy.safeguards.change_needs_method(workflow.location)
@@ -233,7 +256,12 @@ impl<'c> AttackScenario<'c> {
                 Activity::AuthenticateWithFactor(settings) => self.passes_factor(attacker, &settings.factor),
                 Activity::AuthenticationMethods(methods) => self.passes_choice(attacker, methods),
                 Activity::AuthenticateWithPasscode(_) => {
-                    has_passcode = attacker.gains.contains(&AttackGain::Passcode);
+                    has_passcode = attacker.gains.contains(&AttackGain::Passcode)
+                        || (attacker.gains.contains(&AttackGain::VouchedCode)
+                            && workflow
+                                .vouched_code_proofs
+                                .as_ref()
+                                .is_none_or(|proofs| self.passes_choice(attacker, proofs)));
                     has_passcode
                 }
                 Activity::EditProfile(settings) => {
@@ -288,6 +316,13 @@ impl<'c> AttackScenario<'c> {
             }
         }
         gains
+    }
+
+    /// Whether the attacker has this asset, and it serves the user: a contact or voucher serves no privileged one.
+    fn reaches_ordinary_user(&self, attacker: &AttackerState<'_>, asset: AttackAsset) -> bool {
+        attacker.has_asset(asset)
+            && !self.victim.traits.is_privileged
+            && !self.victim.traits.is_in_privileged_group
     }
 
     fn allows_reset(&self, notices: NoticeRecipients) -> bool {
@@ -373,6 +408,10 @@ impl<'c> AttackScenario<'c> {
         let passes = |method: &AuthenticationMethod| match method {
             AuthenticationMethod::Questions(_) => knows_answers(attacker),
             AuthenticationMethod::Password(_) => attacker.has_asset(AttackAsset::Password),
+            AuthenticationMethod::MailCode(_) if is_contact(method) => {
+                self.reaches_ordinary_user(attacker, AttackAsset::RecordedContact)
+                    || self.reaches_ordinary_user(attacker, AttackAsset::Device)
+            }
             AuthenticationMethod::MailCode(code) => {
                 // A phone that has the app usually has the private mailbox too.
                 receives_email(attacker, code.to)
@@ -422,6 +461,7 @@ impl<'c> AttackScenario<'c> {
             settings,
             is_privileged: self.is_privileged(choice),
             ever_had_factor: false,
+            is_contact_a_number: false,
         };
         rules.missing_count(choice.offered.iter().filter(|method| rules.accepts(method) && counts(method)))
             == 0

@@ -113,14 +113,14 @@ classify! {
     policy::safeguards::Safeguards {
         modelled: exclude_protected, protected_groups, require_notification, registration_inside_only,
             registration_until, inside_only_tasks, outside_methods, verify_by_number, approvers,
-            send_passcodes, outside_private_address, outside_change_needs_method;
-        worst_case: registration_days, passcode_delay, objection_link, limit_links, allow_smart_card_passwords;
+            send_passcodes, outside_private_address, outside_change_needs_method, vouching;
+        worst_case: registration_days, passcode_delay, objection_link, limit_links, allow_smart_card_passwords, deputies;
         guessing: separate_counters, max_failures;
     }
     policy::first_password::FirstPasswordSettings {
-        modelled: enabled;
+        modelled: enabled, provider;
         worst_case: max_account_days, valid_days;
-        trusted: provider, address;
+        trusted: address;
     }
     helpdesk::HelpdeskPolicy {
         modelled: groups, tasks, workflows, verification, caller_factors, another_way;
@@ -178,5 +178,5 @@ modelled_variants! {
     MessageChannel => MessageChannel::Sms | MessageChannel::Call | MessageChannel::Push,
     CallerCheck => CallerCheck::OperatorTypes | CallerCheck::OperatorSees | CallerCheck::Characters(_),
     CallerQuestions => CallerQuestions::Mandatory | CallerQuestions::Helpdesk | CallerQuestions::Both,
-    CodeAddress => CodeAddress::Directory | CodeAddress::Private | CodeAddress::PrivateOrDirectory,
+    CodeAddress => CodeAddress::Directory | CodeAddress::Private | CodeAddress::PrivateOrDirectory | CodeAddress::RecordedContact,
 }

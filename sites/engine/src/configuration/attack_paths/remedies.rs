@@ -22,12 +22,14 @@ pub(super) enum Remedy {
     OneMoreMethod,
     NoRecoveryCodes,
     NoOtherVerification,
+    NoVouching,
 }
 
 impl Remedy {
     /// In the order of preference.
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        std::iter::once(Self::Deadline)
+        [Self::Deadline, Self::NoVouching]
+            .into_iter()
             .chain(SAFEGUARD_NAMES.into_iter().filter_map(Safeguard::find).map(Self::Safeguard))
             .chain([Self::NoEmailCode, Self::OneMoreMethod, Self::NoRecoveryCodes, Self::NoOtherVerification])
     }
@@ -39,6 +41,7 @@ impl Remedy {
             Self::NoEmailCode => format!("{}: no code by email", OFFERED_METHODS.label),
             Self::OneMoreMethod => "Methods required: one more".to_owned(),
             Self::NoRecoveryCodes => format!("{}: no recovery codes", OFFERED_METHODS.label),
+            Self::NoVouching => "Safeguards of the policy: no vouching".to_owned(),
             Self::NoOtherVerification => "Helpdesk: no manual verification".to_owned(),
         }
     }
@@ -47,7 +50,7 @@ impl Remedy {
     pub(super) fn link(self) -> Option<&'static str> {
         match self {
             Self::Deadline => None,
-            Self::Safeguard(_) => Some("/admin/safeguards"),
+            Self::Safeguard(_) | Self::NoVouching => Some("/admin/safeguards"),
             Self::NoEmailCode => Some("#f-methods-offered-email-code"),
             Self::OneMoreMethod => Some("#f-methods-needs-methods"),
             Self::NoRecoveryCodes => Some("#f-methods-offered-recovery-code"),
@@ -80,6 +83,7 @@ impl Remedy {
             Self::NoRecoveryCodes => {
                 list.offered.retain(|method| *method != ListedMethod::Factor(Factor::RecoveryCode));
             }
+            Self::NoVouching => policy.safeguards.vouching = false,
             Self::NoOtherVerification => policy.helpdesk.another_way = false,
         }
         // A list that nobody can pass would close every way, also the user's own.

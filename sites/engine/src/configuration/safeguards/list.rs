@@ -30,7 +30,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 15] = [
     Safeguard {
         name: "register-inside",
         title: "First registration only on the company network",
-        effect: "Elsewhere, users need a temporary access code to register their first method.",
+        effect: "Elsewhere, users need a recorded contact or a temporary access code to register their first method.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.registration_inside_only = true),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.registration_inside_only = false),

@@ -52,7 +52,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
         "registration_inside_only",
         "First registration only on the company network",
-        "Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.",
+        "Elsewhere, users who never had a strong method need a recorded contact or a temporary access code to register, unless the workflow verifies them by questions or a private address.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -140,6 +140,20 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     ),
 ];
 
+pub const VOUCHING: Setting = setting(
+    "vouching",
+    "Managers and deputies can vouch",
+    "A user's manager or a deputy passes their own methods on the Self-Service site, and gets a temporary access code for the user. A dishonest voucher can take an account. It serves no privileged account, and is off while codes are emailed.",
+    SettingInput::Checkbox,
+);
+
+pub const DEPUTIES: Setting = setting(
+    "deputies",
+    "Deputies",
+    "Where managers and deputies can vouch, the members of these groups can do so for any user of the policy.",
+    SettingInput::Custom,
+);
+
 pub const PROTECTED_GROUPS: Setting = setting(
     "protected_groups",
     "Exceptions for protected accounts",
@@ -164,13 +178,13 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "provider",
         "Text message provider",
-        "The name of a provider of text messages on the Strong methods page. Without it links go by email only.",
+        "The name of a provider of text messages on the Strong methods page. It also sends to recorded numbers. Without it links go by email only, and contacts are addresses.",
         SettingInput::OptionalLine,
     ),
     setting(
         "address",
         "External site URL",
-        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links and approval links use this URL too.",
+        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links, approval links and invitations to a recorded contact use this URL too.",
         SettingInput::OptionalLine,
     ),
 ];

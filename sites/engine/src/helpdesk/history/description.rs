@@ -126,6 +126,7 @@ fn describe_attempt(
 fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: &Message) -> Option<Message> {
     let key = match (entry.event.as_str(), entry.outcome) {
         ("user.object", _) => MessageKey("did-object"),
+        ("contact.object", _) => MessageKey("did-object-to-contact"),
         ("attempt.lock", _) => MessageKey("did-lock"),
         ("attempt.unlock", _) => MessageKey("did-lift-lock"),
         ("passcode.assign", _) => MessageKey("did-assign-passcode"),

@@ -49,7 +49,7 @@ pub(super) fn compose(
     lifetime: Span,
 ) -> Result<SealedEmail, AppError> {
     let now = ports.now();
-    let from = delay(ports, user).map_or(now, |delay| now.plus(delay));
+    let from = passcodes::delay(ports, &user.policy).map_or(now, |delay| now.plus(delay));
     let shown_from = if from > now { passcodes::round_up_start(from) } else { from };
     let values = notify::user_parameters(ports, &user.record, "")
         .with(EmailParameter::Code, &passcode.format_grouped())
@@ -76,10 +76,4 @@ fn email_settings(user: &PersonStatus) -> Result<&EmailSettings, AppError> {
     let settings = user.config.general.email.as_deref();
     settings
         .ok_or_else(|| AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-no-mail-server")))
-}
-
-/// How long a passcode waits for the user's objection. Without a mail server they would not learn of it.
-pub(super) fn delay(ports: &Ports, user: &PersonStatus) -> Option<Span> {
-    let sends_email = ports.local_config().is_some_and(|config| config.general.email.is_some());
-    user.policy.safeguards.passcode_delay.filter(|_| sends_email)
 }

@@ -10,6 +10,7 @@ use crate::methods::FactorOwner;
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{IdentityClaim, MethodOutcome};
 use crate::outcomes;
+use crate::ports::Ports;
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -19,7 +20,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::oauth;
+use passquorum_factors::oauth::{self, AccessTokenCache};
 use passquorum_factors::phone::PhoneNumber;
 use passquorum_factors::provider::{ProviderClient, ProviderError, ProviderVariables, voice_language};
 use serde::{Deserialize, Serialize};
@@ -141,8 +142,10 @@ impl ProviderMethod<'_> {
     }
 
     pub(super) fn client(self, app: &App) -> Result<ProviderClient, AppError> {
-        let ports = &app.ports;
-        let tokens = app.provider_tokens.clone();
+        self.client_with(&app.ports, app.provider_tokens.clone())
+    }
+
+    fn client_with(self, ports: &Ports, tokens: AccessTokenCache) -> Result<ProviderClient, AppError> {
         let mut password = Zeroizing::new(String::new());
         if let Some(sealed) = &self.0.password {
             let plaintext = ports.vault.open(KeyPurpose::ServiceSecret, &self.0.context(), sealed)?;
@@ -178,7 +181,7 @@ pub(crate) struct TextMessage {
 
 /// Sends a text of the realm's own, with a secret in the place of `%CODE%`, and waits for the provider's answer.
 pub(crate) async fn send_text(
-    app: &App,
+    tokens: &AccessTokenCache,
     exchanges: &ExchangeRunner<'_>,
     id: ExchangeId,
     provider: &MessageProvider,
@@ -187,14 +190,14 @@ pub(crate) async fn send_text(
 ) -> Result<(), AppError> {
     let TextMessage { secret, message, texts } = text;
     let provider = MessageProvider { message: String::new(), ..provider.clone() };
-    let client = ProviderMethod(&provider).client(app)?;
+    let client = ProviderMethod(&provider).client_with(exchanges.ports, tokens.clone())?;
     let values = ProviderVariables {
         to: to.format(provider.number_format),
         request_id: id.to_string(),
         language: voice_language(texts.language()),
         ..ProviderVariables::default()
     };
-    let (ports, user) = (app.ports.clone(), exchanges.subject);
+    let (ports, user) = (exchanges.ports.clone(), exchanges.subject);
     let work = async move {
         let result = client.start(&values, &secret, &texts.format(&message)).await;
         outcomes::record_message(&ports, &client.provider.name, user, result.as_ref().err());

@@ -8,7 +8,7 @@ use crate::offline::spelling::SpelledResponse;
 use crate::run::{self, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
 use crate::self_service::outcome::{EndPage, RetryForm};
 use crate::self_service::run_page::{PageContent, ProofKind, RunPage, TimeLeft, progress_bar};
-use crate::self_service::{CurrentStep, RunSummary, approval, call, confirmation, steps, systems};
+use crate::self_service::{CurrentStep, RunSummary, approval, call, confirmation, steps, systems, vouching};
 use crate::visitor::step_form::Paragraph;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::config::PersonalData;
@@ -113,6 +113,7 @@ impl Engine {
                 let context = RunContext::new(&self.0, &run_config, progress, visitor);
                 confirmation::add_account_state(&context, run_config.activities(), end).await;
                 confirmation::add_reset_ability(&context, run_config.activities(), end).await;
+                end.text.extend(vouching::describe_voucher(&context, &texts).await);
                 end.offers_registration = progress.kind == WorkflowKind::ManagePasswords
                     && end.is_certain
                     && context.is_in_browser()

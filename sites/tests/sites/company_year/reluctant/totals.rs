@@ -11,6 +11,7 @@ use passquorum_domain::types::utc::Date;
 pub(super) enum NewPassword {
     ResetAlone,
     AfterCall,
+    Vouched,
     Changed,
 }
 
@@ -22,8 +23,10 @@ pub(super) async fn compare(
 ) -> Vec<String> {
     let now = company.world.clock.now();
     let (first_day, today) = (Date::from_timestamp(now.minus(Span::days(29))), Date::from_timestamp(now));
-    let [alone, calls, changes] = [NewPassword::ResetAlone, NewPassword::AfterCall, NewPassword::Changed]
-        .map(|kind| passwords.iter().filter(|(at, was)| *at >= first_day.start() && *was == kind).count());
+    let [alone, calls, vouched, changes] =
+        [NewPassword::ResetAlone, NewPassword::AfterCall, NewPassword::Vouched, NewPassword::Changed].map(
+            |kind| passwords.iter().filter(|(at, was)| *at >= first_day.start() && *was == kind).count(),
+        );
     let count = |has: fn(&Employee) -> bool| served.iter().filter(|employee| has(employee)).count();
     let users = served.len();
     let registered = count(|employee| employee.has_registered() || employee.has_token);
@@ -35,11 +38,12 @@ pub(super) async fn compare(
             employee.app_key.is_some(),
             !employee.recovery_codes.is_empty(),
             employee.has_token,
-            employee.has_private_address,
+            employee.has_private_address
+                || (employee.has_contact && (employee.has_registered() || employee.has_token)),
         ];
         employee.passkey.is_none() && methods.into_iter().filter(|has| *has).count() == 1
     });
-    let resets = alone + calls;
+    let resets = alone + vouched + calls;
 
     let mut differences = Vec::new();
     let mut root = company.signed_in("admin", "root").await;
@@ -58,13 +62,15 @@ pub(super) async fn compare(
     for (method, holders) in [("Passkey", passkeys), ("Authenticator app", apps), ("Recovery codes", codes)] {
         expected.extend((holders > 0).then(|| format!("{method} {holders} ")));
     }
+    expected.extend((calls > 0).then(|| "Largest cause of calls".to_owned()));
     expected.retain(|text| !dashboard.contains(text));
     if !expected.is_empty() {
         differences.push(format!("the dashboard lacks {expected:?}: {dashboard}"));
     }
 
     let url = |report: &str| format!("/admin/reports/show?report={report}&from={first_day}&to={today}");
-    let summary = format!(" {alone} by users alone, {calls} with the helpdesk");
+    let vouched = if vouched > 0 { format!(" {vouched} with a voucher,") } else { String::new() };
+    let summary = format!(" {alone} by users alone,{vouched} {calls} with the helpdesk");
     let page = page_text(&root.get(&url("resets")).await);
     if resets > 0 && !page.contains(&summary) {
         differences.push(format!("the report of resets lacks{summary}"));

@@ -30,6 +30,7 @@ const MAX_PAGES: usize = 16;
 const NEW_PASSWORD: [(&str, &str); 2] = [("new", "Tide lamp cork 7"), ("confirm", "Tide lamp cork 7")];
 const OWN_NUMBER: &str = "+491713920099";
 const OWN_ADDRESS: &str = "attacker@home.example";
+const CONTACT_ADDRESS: &str = "ann@contact.example";
 const ADD_BUTTONS: [(&str, &str); 6] = [
     ("app", "add-app"),
     ("recovery-code", "add-recovery-codes"),
@@ -67,7 +68,7 @@ pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: 
     }
     let mut attacker = Attacker::new(testbed, scenario, Person::Victim, secrets);
     Box::pin(attacker.prepare(scenario)).await;
-    attacker.take_over().await
+    has_won() || attacker.take_over().await
 }
 
 /// Whether the attacker sets the victim's password by a reset or by a change.
@@ -108,6 +109,7 @@ fn requested_method(page: &Page) -> &str {
         "Enter your password" => "password",
         "Answer your security questions" => "questions",
         "Get a code by email" | "Enter the code from your email" => "email-code",
+        "Enter the code that we send you" => "contact",
         "Enter your temporary access code" => "passcode",
         heading if heading.starts_with("Prove who you are at") => "identity:corp",
         label => label,
@@ -151,6 +153,8 @@ impl<'t> Attacker<'t> {
             "recovery-code" => !self.secrets.codes.is_empty(),
             "passkey" => self.secrets.passkey.is_some(),
             "passcode" => self.passcode.is_some(),
+            // They try, and read the code only if it reaches them.
+            "contact" => true,
             _ => self.stolen_methods.contains(&method) || self.registered_methods.contains(method),
         }
     }
@@ -255,6 +259,12 @@ impl<'t> Attacker<'t> {
             browser.post(STEP, &[("request", &page.hidden("request")?), ("approve", "on")]).await;
             return None;
         }
+        if has_field(page, "confirmed") {
+            let report = self.testbed.user(Person::Victim).record.user.guid.to_string();
+            let page = browser.post(STEP, &[("report", &report), ("confirmed", "on")]).await;
+            self.passcode = page.html.contains("class=\"shown\"").then(|| shown(&page).to_owned());
+            return None;
+        }
         if has_field(page, "question-2") {
             self.registered_methods.insert("questions");
             return Some(browser.post(STEP, &answers()).await);
@@ -343,7 +353,7 @@ impl<'t> Attacker<'t> {
         self.testbed.world.clock.forward(Span::seconds(30));
         Some(match method {
             "questions" => browser.post(STEP, &ANSWERS).await,
-            "email-code" => self.enter_email_code(browser, &[("send", "on")]).await?,
+            "email-code" | "contact" => self.enter_email_code(browser, &[("send", "on")]).await?,
             "passkey" => {
                 let response = self.secrets.passkey.as_ref()?.get(&options(page))?;
                 browser.post(STEP, &[("passkey", &response)]).await
@@ -397,7 +407,7 @@ impl<'t> Attacker<'t> {
         let email = letters(world).into_iter().find(|email| {
             let to = email.to.as_str();
             !before.contains(email)
-                && (to == OWN_ADDRESS
+                && ([OWN_ADDRESS, CONTACT_ADDRESS].contains(&to)
                     || stolen.as_deref() == Some(to)
                     || (to == PRIVATE_ADDRESS && self.reads_private_mailbox()))
         })?;

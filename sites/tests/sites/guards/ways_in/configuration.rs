@@ -103,7 +103,8 @@ fn allow_tactic(policy: &mut ManagementPolicy, tactic: Tactic) {
                 policy.workflows.push(Workflow { id, kind: WorkflowKind::Custom, name, ..original });
             }
         }
-        Tactic::OldSession => {}
+        Tactic::Voucher => policy.safeguards.vouching = true,
+        Tactic::OldSession | Tactic::Contact | Tactic::ImportToken(_) => {}
     }
 }
 

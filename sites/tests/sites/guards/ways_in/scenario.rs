@@ -20,8 +20,10 @@ pub(super) const METHODS: [&str; 11] = [
     "provider:token",
     "identity:corp",
 ];
-/// Those that are the organisation's, and no secret of one user.
-pub(super) const STAFF_ASSETS: [AttackAsset; 5] = [
+/// Those that the organisation has or records, and that are no secret of one user.
+pub(super) const STAFF_ASSETS: [AttackAsset; 7] = [
+    AttackAsset::RecordedContact,
+    AttackAsset::Voucher,
     AttackAsset::Operator,
     AttackAsset::PolicyAdministrator,
     AttackAsset::SecondPerson,
@@ -72,6 +74,12 @@ pub(super) enum Tactic {
     TextMessages,
     CustomWorkflows,
     OldSession,
+    /// Reads the victim's recorded contact.
+    Contact,
+    /// Records their own address with the import's token, and waits so many days.
+    ImportToken(u8),
+    /// Is the victim's manager, and has their own methods.
+    Voucher,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -91,7 +99,7 @@ pub(super) enum Person {
     Victim,
     /// An ordinary user of the second directory.
     Neighbour,
-    /// The victim's manager, who has not registered.
+    /// The victim's manager, who has registered only as a voucher.
     Manager,
 }
 
@@ -236,7 +244,16 @@ impl Scenario {
     pub(super) fn with_random_tactics(self) -> Self {
         use Tactic::*;
         let mut random = SplitMix(self.seed.rotate_left(32));
-        let tactics = [Manager(random.pick(&[0, 7])), Objections, TextMessages, CustomWorkflows, OldSession];
+        let tactics = [
+            Manager(random.pick(&[0, 7])),
+            Objections,
+            TextMessages,
+            CustomWorkflows,
+            OldSession,
+            Contact,
+            ImportToken(random.pick(&[6, 7])),
+            Voucher,
+        ];
         random.sample(&tactics, &[1, 2, 3]).into_iter().fold(self, Self::with_tactic)
     }
 
@@ -247,7 +264,9 @@ impl Scenario {
                 self.staff_need_passcode = true;
             }
             Tactic::TextMessages => self.has_attributes = true,
-            Tactic::Objections | Tactic::CustomWorkflows | Tactic::OldSession => {}
+            Tactic::Contact | Tactic::ImportToken(7..) => self.assets.extend([AttackAsset::RecordedContact]),
+            Tactic::Voucher => self.assets.extend([AttackAsset::Voucher]),
+            Tactic::Objections | Tactic::CustomWorkflows | Tactic::OldSession | Tactic::ImportToken(_) => {}
         }
         self.tactics.push(tactic);
         self

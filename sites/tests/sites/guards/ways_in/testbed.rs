@@ -30,6 +30,7 @@ use passquorum_factors::totp;
 use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, authorize};
 use passquorum_sites_engine::users::{self, DirectoryMatches, UserMatch};
 use passquorum_sites_engine::visitor::session::SignInMethod;
+use std::cell::Cell;
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -76,6 +77,7 @@ impl ExternalServices for OutsideServices {
 pub(super) struct Testbed {
     pub(super) world: World,
     pub(super) services: Arc<OutsideServices>,
+    pub(super) voucher_secrets: Cell<Option<CredentialSecrets>>,
     neighbour: &'static str,
 }
 
@@ -86,8 +88,12 @@ impl Testbed {
         enable_email(&world, NoticeRecipients::default());
         connect(&world, SECOND, "OTHER", "DC=other");
         let services = add_services(&world);
-        let testbed =
-            Self { world, services, neighbour: if scenario.has_equal_names { VICTIM } else { "dora" } };
+        let testbed = Self {
+            world,
+            services,
+            voucher_secrets: Cell::default(),
+            neighbour: if scenario.has_equal_names { VICTIM } else { "dora" },
+        };
         testbed.fill_directories(scenario);
         let secrets = testbed.register_users(scenario).await;
         let world = &testbed.world;
@@ -164,7 +170,8 @@ impl Testbed {
     async fn register_users(&self, scenario: &Scenario) -> CredentialSecrets {
         let node = self.world.node("n1");
         let neighbour = (scenario.owner == Person::Neighbour).then_some(Person::Neighbour);
-        for person in std::iter::once(Person::Victim).chain(neighbour) {
+        let voucher = scenario.tactics.contains(&Tactic::Voucher).then_some(Person::Manager);
+        for person in std::iter::once(Person::Victim).chain(neighbour).chain(voucher) {
             register(&node, &self.login_name(person), &self.user(person).password).await;
         }
         let offered = vec![
@@ -175,6 +182,9 @@ impl Testbed {
         ];
         let plan = RegistrationPlan { proof: ProofPlan::Single("password"), offered };
         set_steps(&self.world, WorkflowKind::Register, build_registration(&plan));
+        if let Some(person) = voucher {
+            self.voucher_secrets.set(Some(self.add_credentials(person, scenario).await));
+        }
         let of_victim = match scenario.credentials {
             CredentialHistory::NeverHad => CredentialSecrets::default(),
             CredentialHistory::Registered => self.add_credentials(Person::Victim, scenario).await,

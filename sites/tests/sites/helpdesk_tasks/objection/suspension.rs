@@ -3,6 +3,7 @@
 use super::*;
 use crate::daily_tasks::send_all;
 use crate::factors::{add_codes, press, reset};
+use crate::method_list::from_home::store_in_profile;
 use crate::services::{play, proof};
 use crate::sign_in::enrolment::passcode;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD, demand, is_in};
@@ -31,6 +32,7 @@ enum Kind {
     App,
     Answers,
     Address,
+    AddressInProfile,
     Radius,
 }
 
@@ -95,6 +97,13 @@ impl Account {
                     QuestionSelection::All,
                 ))
             }
+            Kind::AddressInProfile => {
+                store_in_profile(&world, false).await;
+                Activity::AuthenticateWithMailCode(EmailCodeAuthentication {
+                    to: CodeAddress::Private,
+                    ..EmailCodeAuthentication::default()
+                })
+            }
             Kind::Address => {
                 set_steps(
                     &world,
@@ -156,7 +165,7 @@ impl Account {
         match self.kind {
             Kind::App => submit(&[("code", &next_code(world, self.key.as_ref().unwrap()))]).await,
             Kind::Answers => submit(&ANSWERS).await,
-            Kind::Address => {
+            Kind::Address | Kind::AddressInProfile => {
                 submit(&[("send", "on")]).await;
                 submit(&[("code", &emailed_code(world))]).await;
             }
@@ -351,7 +360,7 @@ async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing()
     for selection in
         [user_methods::CredentialSelection::All, user_methods::CredentialSelection::SuspendedProfile]
     {
-        let account = Account::new(Kind::Address).await;
+        let account = Account::new(Kind::AddressInProfile).await;
         let (world, ports) = (&account.world, account.world.ports());
         let (actor, name) =
             (Actor::LocalOperator(ports.consensus.node_id()), LoginName::parse("alice").unwrap());

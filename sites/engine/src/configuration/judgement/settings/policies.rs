@@ -185,6 +185,8 @@ declare! {
         objection_link: warn(turned_off, LOSES_PROTECTION);
         limit_links: warn(turned_off, LOSES_PROTECTION);
         allow_smart_card_passwords: counted, warn(turned_on, "Smart-card accounts can get a password");
+        vouching: warn(turned_on, "A manager or deputy can vouch, so a dishonest one can take an account");
+        deputies: warn_of_added("The members of a group can vouch for every user of a policy");
     }
     FirstPasswordSettings {
         enabled: warn(turned_on, "A link can set the password of an unused account");

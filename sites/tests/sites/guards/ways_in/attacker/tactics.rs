@@ -1,9 +1,10 @@
-//! The attacker's moves with managers, objections, text messages, custom workflows and old sessions.
+//! The attacker's moves with managers, vouchers, contacts, objections, text messages, custom workflows and old sessions.
 
 use super::*;
 use crate::daily_tasks::send_all;
 use crate::guards::ways_in::configuration::CUSTOM_CHANGE;
 use crate::guards::ways_in::scenario::SafeguardChoice;
+use crate::method_list::contacts;
 use crate::staff::{administrator, fields_of, send};
 use http::StatusCode;
 
@@ -13,8 +14,14 @@ impl Attacker<'_> {
     pub(super) async fn prepare(&mut self, scenario: &Scenario) {
         let is_change_closed = scenario.safeguards.contains(&SafeguardChoice::Recommended)
             && !self.assets.contains(&AttackAsset::InsideAccess);
-        for tactic in &scenario.tactics {
+        // The wait for a new contact begins after all other waits.
+        let mut tactics = scenario.tactics.clone();
+        tactics.sort_by_key(|tactic| matches!(tactic, Tactic::ImportToken(_)));
+        for tactic in &tactics {
             match tactic {
+                Tactic::Contact => self.record_contact(CONTACT_ADDRESS, 7).await,
+                Tactic::ImportToken(days) => self.record_contact(OWN_ADDRESS, *days).await,
+                Tactic::Voucher => self.testbed.world.clock.forward(Span::days(7)),
                 Tactic::Manager(days) => {
                     self.register_as_manager(scenario).await;
                     self.testbed.world.clock.forward(Span::days((*days).into()));
@@ -29,6 +36,19 @@ impl Attacker<'_> {
                 Tactic::Objections | Tactic::TextMessages | Tactic::CustomWorkflows => {}
             }
         }
+        if let Some(secrets) = self.testbed.voucher_secrets.take() {
+            let mut voucher = Self::new(self.testbed, scenario, Person::Manager, secrets);
+            voucher.stolen_methods = vec!["password", "questions"];
+            voucher.is_mailbox_watched = false;
+            voucher.run("vouch").await;
+            self.passcode = voucher.passcode;
+            self.run("use-passcode").await;
+        }
+    }
+
+    async fn record_contact(&self, address: &str, days: u8) {
+        contacts::record(&self.testbed.world, &self.testbed.login_name(self.target), address).await;
+        self.testbed.world.clock.forward(Span::days(days.into()));
     }
 
     async fn register_as_manager(&mut self, scenario: &Scenario) {

@@ -1,27 +1,39 @@
 //! Rows of a text with separators between the cells (RFC 4180). A missing closing quotation mark affects only its own
 //! line: the next line is read as a new row.
 
-pub(super) const UNCLOSED_QUOTE_ERROR: &str = "a closing quotation mark is missing";
+const UNCLOSED_QUOTE_ERROR: &str = "a closing quotation mark is missing";
 
+const EXTRA_CELLS_ERROR: &str =
+    "there are more cells than columns; put cells that contain a separator in quotation marks";
 /// The separators that spreadsheets use, depending on the country.
 const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct InputRow {
+pub struct InputRow {
     /// The line on which the row begins, counted from 1.
-    pub(super) line: usize,
+    pub line: usize,
     /// The trimmed texts of the cells, or why a cell cannot be read.
-    pub(super) cells: Vec<Result<String, &'static str>>,
+    pub cells: Vec<Result<String, &'static str>>,
 }
 
 impl InputRow {
-    pub(super) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.cells.iter().all(|cell| cell.as_ref().is_ok_and(String::is_empty))
+    }
+
+    /// Why the row's cells may not be in their columns. `width` is that of its table.
+    #[must_use]
+    pub fn misalignment(&self, width: Option<usize>) -> Option<&'static str> {
+        if self.cells.contains(&Err(UNCLOSED_QUOTE_ERROR)) {
+            return Some(UNCLOSED_QUOTE_ERROR);
+        }
+        let mut extra_cells = self.cells.iter().skip(width?);
+        extra_cells.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())).then_some(EXTRA_CELLS_ERROR)
     }
 }
 
 /// The separators to try: the one that the text names, as Excel does, or all of them.
-pub(super) fn separators(text: &str) -> Vec<char> {
+pub fn separators(text: &str) -> Vec<char> {
     match declared_separator(text) {
         Some(separator) => vec![separator],
         None => SEPARATORS.to_vec(),
@@ -36,7 +48,7 @@ fn declared_separator(text: &str) -> Option<char> {
 
 /// The rows of a text whose lines end with `
 /// `. `width` is the usual number of cells.
-pub(super) fn parse_rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
+pub fn parse_rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
     let mut rows = CsvRows { remaining: text, line: 1, separator, width };
     if declared_separator(text).is_some() {
         rows.go_to_next_line();
@@ -44,7 +56,7 @@ pub(super) fn parse_rows(text: &str, separator: char, width: usize) -> CsvRows<'
     rows
 }
 
-pub(super) struct CsvRows<'a> {
+pub struct CsvRows<'a> {
     remaining: &'a str,
     line: usize,
     separator: char,

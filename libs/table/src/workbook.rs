@@ -1,11 +1,11 @@
 //! Reads workbooks of spreadsheets. A cell that displays something other than its contents, such as a date, is
 //! refused, because no user could type it. Memory follows the cells that are filled, not their position.
 
-use super::delimited::InputRow;
+use crate::delimited::InputRow;
 use calamine::{
     Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
 };
-use passquorum_sites_engine::profiles::answer_damage::FORMULA_ERROR;
+
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read as _};
 
@@ -15,28 +15,43 @@ const FORMATTED_CELL_ERROR: &str = "the spreadsheet stores this as a date or a n
 const MAX_EXACT_NUMBER: f64 = 1e15;
 /// The width of an Excel sheet.
 const MAX_COLUMNS: u32 = 16_384;
-const MAX_UNPACKED_MIB: u64 = 512;
+pub const FORMULA_ERROR: &str =
+    "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 
 type SheetCell = Result<String, &'static str>;
 
 #[derive(Default)]
-pub(super) struct Worksheet {
-    pub(super) name: String,
+pub struct Worksheet {
+    pub name: String,
     /// The cells that are not blank, by row and column.
     cells: BTreeMap<u32, Vec<(u32, SheetCell)>>,
     /// Whether it has numbers whose format is unknown. The library reads formats only from xlsx files.
-    pub(super) has_unformatted_numbers: bool,
+    pub has_unformatted_numbers: bool,
 }
 
 /// Whether a file may be a workbook: a ZIP file, or the older format.
-pub(super) fn is_workbook(bytes: &[u8]) -> bool {
+pub fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
-pub(super) fn read_sheets(bytes: &[u8]) -> Result<Vec<Worksheet>, String> {
-    if exceeds_unpacked_size(bytes, MAX_UNPACKED_MIB << 20) {
+/// For a node. The other formats need memory for every position of a sheet.
+pub fn read_xlsx_sheets(bytes: &[u8], max_unpacked_mib: u64) -> Result<Vec<Worksheet>, String> {
+    let archive = zip::ZipArchive::new(Cursor::new(bytes));
+    if !archive.is_ok_and(|archive| {
+        archive.index_for_name("xl/workbook.xml").is_some() && archive.index_for_name("content.xml").is_none()
+    }) {
+        return Err(
+            "this is no xlsx workbook, or it has a password; save a copy without one, as xlsx or CSV"
+                .to_owned(),
+        );
+    }
+    read_sheets(bytes, max_unpacked_mib)
+}
+
+pub fn read_sheets(bytes: &[u8], max_unpacked_mib: u64) -> Result<Vec<Worksheet>, String> {
+    if exceeds_unpacked_size(bytes, max_unpacked_mib << 20) {
         return Err(format!(
-            "this workbook has more than {MAX_UNPACKED_MIB} MiB when it is unpacked; split it, or save it as CSV"
+            "this workbook has more than {max_unpacked_mib} MiB when it is unpacked; split it, or save it as CSV"
         ));
     }
     parse_workbook(bytes).map_err(|error| match has_password(bytes) {
@@ -46,7 +61,7 @@ pub(super) fn read_sheets(bytes: &[u8]) -> Result<Vec<Worksheet>, String> {
 }
 
 /// Unpacks each part, because the sizes that an archive declares may be wrong.
-pub(super) fn exceeds_unpacked_size(bytes: &[u8], max_bytes: u64) -> bool {
+pub fn exceeds_unpacked_size(bytes: &[u8], max_bytes: u64) -> bool {
     let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) else { return false };
     let mut remaining = max_bytes + 1;
     for index in 0..archive.len() {
@@ -118,7 +133,7 @@ impl Worksheet {
     }
 
     /// The rows that are not empty.
-    pub(super) fn rows(&self) -> impl Iterator<Item = InputRow> {
+    pub fn rows(&self) -> impl Iterator<Item = InputRow> {
         self.cells.iter().map(|(row, filled)| {
             let width = filled.iter().map(|(column, _)| *column as usize + 1).max().unwrap_or_default();
             let mut cells = vec![Ok(String::new()); width];
