@@ -199,7 +199,7 @@ pub fn answers_files(data: &[u8]) {
 
 /// Contacts of many people.
 pub fn contact_files(data: &[u8]) {
-    let Ok(file) = passquorum_sites_engine::contacts::file::ContactFile::parse(data) else { return };
+    let Ok(file) = passquorum_sites_engine::contact_import::file::ContactFile::parse(data) else { return };
     let mut lines: Vec<_> = file
         .rows
         .iter()

@@ -10,7 +10,7 @@ mod audit;
 mod breach;
 pub(crate) mod bundles;
 pub mod cluster;
-pub(crate) mod contacts;
+mod contacts;
 mod context;
 mod dashboard;
 pub mod designer;

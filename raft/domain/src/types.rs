@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod blob;
+pub mod contact_kind;
 pub mod document;
 pub mod error_code;
 pub mod feature_level;

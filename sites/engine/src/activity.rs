@@ -13,7 +13,6 @@ pub(crate) mod check_password;
 mod choose_method;
 mod code_page;
 mod confirm;
-mod contact_code;
 pub mod custom;
 mod edit_profile;
 mod email_code;

@@ -3,10 +3,7 @@
 //! Invariants: a contact never counts alone, and serves no privileged user. It has three uses: a first registration from outside with
 //! the password, the additional method outside, and invitations.
 
-pub mod file;
-pub mod import;
 pub(crate) mod messages;
-mod user_index;
 
 use crate::error::AppError;
 use crate::ports::Ports;
@@ -17,7 +14,8 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::contact::{ContactKind, RecordedContact};
+use passquorum_domain::state::contact::RecordedContact;
+use passquorum_domain::types::contact_kind::ContactKind;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash, PolicyId};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Sealed;
@@ -40,7 +38,7 @@ impl Contact {
         }
     }
 
-    fn kind(&self) -> ContactKind {
+    pub(crate) fn kind(&self) -> ContactKind {
         match self {
             Self::Address(_) => ContactKind::Address,
             Self::Number { .. } => ContactKind::Number,
@@ -48,7 +46,7 @@ impl Contact {
     }
 
     /// Equal for two spellings of one contact.
-    fn key(&self) -> String {
+    pub(crate) fn key(&self) -> String {
         match self {
             Self::Address(address) => address.as_str().to_lowercase(),
             Self::Number { canonical, .. } => canonical.clone(),
@@ -58,30 +56,35 @@ impl Contact {
 
 /// The sealed part of a recorded contact.
 #[derive(Serialize, Deserialize)]
-struct ContactContent {
-    contact: Option<Contact>,
-    notice: Option<PendingNotice>,
+pub(crate) struct ContactContent {
+    pub(crate) contact: Option<Contact>,
+    pub(crate) notice: Option<PendingNotice>,
 }
 
 /// What the notice about a change needs, so that it takes no search in the directory.
 #[derive(Clone, Serialize, Deserialize)]
-struct PendingNotice {
-    user: UserRef,
-    policy: Option<PolicyId>,
-    account: String,
-    display_name: String,
-    work_address: Option<EmailAddress>,
-    language: Option<Language>,
+pub(crate) struct PendingNotice {
+    pub(crate) user: UserRef,
+    pub(crate) policy: Option<PolicyId>,
+    pub(crate) account: String,
+    pub(crate) display_name: String,
+    pub(crate) work_address: Option<EmailAddress>,
+    pub(crate) language: Option<Language>,
     /// The last contact of which the user was told.
-    former: Option<Contact>,
+    pub(crate) former: Option<Contact>,
 }
 
 impl ContactContent {
-    fn open(ports: &Ports, subject: KeyedHash, stored: &RecordedContact) -> Option<Self> {
+    pub(crate) fn open(ports: &Ports, subject: KeyedHash, stored: &RecordedContact) -> Option<Self> {
         Some(credential_content::open_content(ports, subject, stored.id, &stored.content)?.secret)
     }
 
-    fn seal(&self, ports: &Ports, subject: KeyedHash, id: CredentialId) -> Result<Sealed, AppError> {
+    pub(crate) fn seal(
+        &self,
+        ports: &Ports,
+        subject: KeyedHash,
+        id: CredentialId,
+    ) -> Result<Sealed, AppError> {
         credential_content::seal(&*ports.vault, subject, id, String::new(), self)
     }
 }

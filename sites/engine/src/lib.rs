@@ -15,6 +15,7 @@ pub mod attempt;
 pub mod audit;
 pub mod configuration;
 pub mod connected_systems;
+pub mod contact_import;
 pub mod contacts;
 pub mod daily_tasks;
 pub mod error;

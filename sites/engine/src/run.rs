@@ -42,7 +42,7 @@ pub use plan::plan_steps;
 pub use progress::ConsentPurpose;
 pub use progress::ProofBasis;
 pub use progress::RunOutcome;
-pub use progress::{ActivityState, NestedDialogue, RunProgress, RunSubject, WorkflowRevision};
+pub use progress::{ActivityState, AddedProof, NestedDialogue, RunProgress, RunSubject, WorkflowRevision};
 pub use step::{NextStep, StepCompletion, StepResult};
 pub use ticket::{
     TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket, prepare_change,

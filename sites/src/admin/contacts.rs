@@ -9,11 +9,11 @@ use axum::response::Response;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::StatusCode;
-use passquorum_sites_engine::contacts::file::ContactFile;
-use passquorum_sites_engine::contacts::import::{self, ImportReport};
+use passquorum_sites_engine::contact_import::file::ContactFile;
+use passquorum_sites_engine::contact_import::{self, ImportReport};
 use passquorum_sites_engine::error::AppError;
 
-pub(crate) const PAGE_PATH: &str = "/admin/contacts";
+pub(super) const PAGE_PATH: &str = "/admin/contacts";
 /// A first import changes every user, and a page of that size helps nobody.
 const MAX_LISTED_CHANGES: usize = 500;
 
@@ -70,7 +70,7 @@ pub(super) async fn submit_form(
         }
     };
     let is_dry_run = form.text("confirmed") != Some("on");
-    let report = import::import(&context.app.ports, &context.staff.actor(), &rows, is_dry_run)
+    let report = contact_import::import(&context.app.ports, &context.staff.actor(), &rows, is_dry_run)
         .await?
         .with_problems(problems);
     let unconfirmed = is_dry_run.then(|| upload.to_owned());

@@ -5,7 +5,7 @@ use super::problem::ApiError;
 use super::request::RawBody;
 use axum::{Extension, Json};
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::contacts::import::{self, ContactRow, ImportReport};
+use passquorum_sites_engine::contact_import::{self, ContactRow, ImportReport};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -22,5 +22,5 @@ pub(super) async fn import_contacts(
     body: RawBody,
 ) -> Result<Json<ImportReport>, ApiError> {
     let ImportRequest { rows, dry_run } = body.json()?;
-    Ok(Json(import::import(&app.ports, &caller.actor, &rows, dry_run).await?))
+    Ok(Json(contact_import::import(&app.ports, &caller.actor, &rows, dry_run).await?))
 }

@@ -18,7 +18,7 @@ const REVIEWED: &[(&str, &str)] = &[
     ("policy/enforcement.rs", "except"),
     ("policy/helpdesk.rs", "groups denied"),
     ("policy/password_policy.rs", "ous groups"),
-    ("policy/safeguards.rs", "protected_groups"),
+    ("policy/safeguards.rs", "protected_groups deputies"),
     (
         "policy/scope.rs",
         "allowed_groups allowed_ous denied_groups denied_ous member_of not_found unproven former_member_of in_namesake_of lost ids group",

@@ -3,8 +3,8 @@
 use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::ImportContactsArgs;
 use crate::cli::client::LocalClient;
-use passquorum_sites_engine::contacts::file::{ContactFile, MAX_FILE_MIB};
-use passquorum_sites_engine::contacts::import::{ImportReport, RowChange, RowProblem};
+use passquorum_sites_engine::contact_import::file::{ContactFile, MAX_FILE_MIB};
+use passquorum_sites_engine::contact_import::{ImportReport, RowChange, RowProblem};
 use serde_json::json;
 
 pub(super) async fn import(

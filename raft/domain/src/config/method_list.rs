@@ -10,7 +10,7 @@ use crate::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, EditProfile, EmailCodeAuthentication,
     Factor, ProofRequirement, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow,
 };
-use crate::state::contact::ContactKind;
+use crate::types::contact_kind::ContactKind;
 use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 

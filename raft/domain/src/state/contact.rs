@@ -4,16 +4,11 @@
 
 use crate::authentication::email_code::SealedEmail;
 use crate::authentication::objection::{NewObjection, Objection};
+use crate::types::contact_kind::ContactKind;
 use crate::types::ids::{CredentialId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ContactKind {
-    Address,
-    Number,
-}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordedContact {

@@ -9,7 +9,7 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
-use crate::run::added_proof::AddedProof;
+use crate::run::AddedProof;
 use crate::run::{RunContext, RunSubject, StepResult, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};

@@ -6,9 +6,11 @@
 //! This module sends and checks every emailed code, so the limits per user and per source hold across all purposes and
 //! addresses.
 
+mod contact_code;
+
 use super::answer_questions::{audit_rewritten_profile, load_profile};
 use super::one_time_code::spend_code;
-use super::{ActivityHandler, PreviewContext, contact_code};
+use super::{ActivityHandler, PreviewContext};
 use crate::attempt::limits;
 use crate::configuration::settings::{Setting, SettingInput, SettingOption, option, setting};
 use crate::error::AppError;

@@ -24,9 +24,9 @@ use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, CodeAddress, RegistrableMethod, WorkflowKind,
 };
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::contact::ContactKind;
 use passquorum_domain::state::daily_task::ProfileGap;
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::contact_kind::ContactKind;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ResetAbility {

@@ -22,7 +22,7 @@ use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{AuthenticationMethods, CodeAddress, Factor};
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::contact::ContactKind;
+use passquorum_domain::types::contact_kind::ContactKind;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! The proofs that a run gains outside the company network: a code to the recorded contact before a first registration, and a second
 //! proof before a voucher's passcode is spent.
 
-use super::{RunContext, RunProgress};
+use super::{AddedProof, RunContext, RunProgress};
 use crate::contacts::{self, Contact};
 use crate::error::AppError;
 use passquorum_domain::config::RealmConfig;
@@ -12,18 +12,6 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
-use serde::{Deserialize, Serialize};
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum AddedProof {
-    #[serde(rename = "c")]
-    Contact,
-    /// With the hash of the passcode, which the run has shown and not yet spent.
-    BeforeCode(KeyedHash),
-    /// Later steps need the room in the cookie.
-    #[serde(rename = "s")]
-    BeforeSpentCode,
-}
 
 fn code_to(to: CodeAddress) -> EmailCodeAuthentication {
     EmailCodeAuthentication { to, ..EmailCodeAuthentication::default() }

@@ -1,7 +1,7 @@
 //! The rules by location, as they apply to the present request. A run is in a cookie, so each step may come from elsewhere.
 
+use super::AddedProof;
 use super::RunContext;
-use super::added_proof::AddedProof;
 use crate::attempt::failure;
 use crate::error::AppError;
 use crate::locale::MessageKey;

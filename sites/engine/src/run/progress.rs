@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use super::DeliveredPassword;
-use super::added_proof::AddedProof;
 use super::values::RunValues;
 use crate::attempt::AttemptIds;
 use crate::error::AppError;
@@ -478,4 +477,15 @@ pub enum RunOutcome {
     Unknown,
     /// There was nothing to change in the last step.
     Needless,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AddedProof {
+    #[serde(rename = "c")]
+    Contact,
+    /// With the hash of the passcode, which the run has shown and not yet spent.
+    BeforeCode(KeyedHash),
+    /// Later steps need the room in the cookie.
+    #[serde(rename = "s")]
+    BeforeSpentCode,
 }

@@ -1,6 +1,6 @@
 //! The result of a submitted step.
 
-use super::added_proof::AddedProof;
+use super::AddedProof;
 use super::progress::RunOutcome;
 use super::{ActivityState, RunValues};
 use crate::error::AppError;

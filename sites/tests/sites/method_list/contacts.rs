@@ -9,7 +9,7 @@ use crate::helpdesk_tasks::by_method::subject;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::contacts::import::{self, ContactRow, ImportReport};
+use passquorum_sites_engine::contact_import::{self, ContactRow, ImportReport};
 use passquorum_sites_engine::profiles::user_methods::clear_objection;
 
 const PASSWORD: [(&str, &str); 1] = [("password", "Alice-0ld-Secret")];
@@ -23,7 +23,7 @@ fn row(name: &str, contact: &str) -> ContactRow {
 
 pub(crate) async fn import(world: &World, rows: &[(impl AsRef<str>, impl AsRef<str>)]) -> ImportReport {
     let rows: Vec<_> = rows.iter().map(|(name, contact)| row(name.as_ref(), contact.as_ref())).collect();
-    import::import(&world.ports(), &Actor::Realm, &rows, false).await.unwrap()
+    contact_import::import(&world.ports(), &Actor::Realm, &rows, false).await.unwrap()
 }
 
 /// Imports a contact, and lets the leader tell the user.
@@ -166,6 +166,6 @@ async fn a_contact_stops_serving_once_its_user_is_privileged_or_past_the_deadlin
 #[tokio::test]
 async fn nothing_is_recorded_before_an_upgrade_is_finalised() {
     let world = World::at_level(crate::fakes::config(), FeatureLevel::ELEVENTH);
-    let result = import::import(&world.ports(), &Actor::Realm, &[row("alice", HOME)], false).await;
+    let result = contact_import::import(&world.ports(), &Actor::Realm, &[row("alice", HOME)], false).await;
     assert_eq!(result.err().map(|error| error.code), Some(ErrorCode::UpgradeUnfinished));
 }

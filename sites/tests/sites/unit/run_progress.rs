@@ -104,7 +104,7 @@ fn max_size_progress() -> RunProgress {
             rejected_form: None,
             vouched: None,
         },
-        added_proof: serde_json::from_str(r#"[12,"s"]"#).unwrap(),
+        added_proof: Some((12, passquorum_sites_engine::run::AddedProof::BeforeSpentCode)),
         skipped: (0..12).collect(),
         values: RunValues::default(),
         // No run has both.

@@ -22,8 +22,8 @@ use passquorum_domain::state::allowance::{AllowanceBatch, UserAllowance};
 use passquorum_domain::state::approval::ApprovalChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::bulk_task::BulkStep;
-use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, PromisedEmails};
-use passquorum_domain::state::contact::{ContactChange, ContactKind, ContactNotice, RecordedContact};
+use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, PromisedEmails, TrustChange};
+use passquorum_domain::state::contact::{ContactChange, ContactNotice, RecordedContact};
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
@@ -34,6 +34,7 @@ use passquorum_domain::state::recovered_codes::CodeReview;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiToken, JoinToken};
 use passquorum_domain::state::webhook::{SealedWebhookPath, WebhookError, WebhookStep};
+use passquorum_domain::types::contact_kind::ContactKind;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{
@@ -51,7 +52,9 @@ impl Draw<'_> {
             Action::Approval(ApprovalChange::Grant(_) | ApprovalChange::Deny(_))
                 | Action::BulkTask { step: BulkStep::Approve, .. }
         );
+        let is_vouched = matches!(&action, Action::Trust(_, change) if matches!(&**change, TrustChange::Grant(_, basis) if basis.0.voucher().is_some()));
         let actor = match self.random.below(16) {
+            1.. if is_vouched => Actor::User(user(3)),
             0 => Actor::User(self.user()),
             1 => self.pick(&[Actor::Anonymous, Actor::Realm]),
             other if is_approval || other == 2 => Actor::Administrator(user(3)),
@@ -188,7 +191,7 @@ impl Draw<'_> {
             2 * CountMethodAttempt(self.method_attempt()),
             2 * CountNamedAttempt(self.named_attempt()),
             2 * DecideNamedAttempt { attempt: self.named_attempt(), right: self.flag() },
-            RecordAllowances(AllowanceBatch {
+            4 * RecordAllowances(AllowanceBatch {
                 users: vec![(subject, UserAllowance { policy: self.policy(), numbers: vec![self.secret()] })],
                 is_last: self.flag(),
             }),
@@ -261,7 +264,7 @@ impl Draw<'_> {
                 member_ids: [(self.connection(), ObjectGuid([1; 16]))].into(),
                 ..PersonRemoval::new(subject, self.removal())
             })),
-            VoidAfterRollback { keep_api_tokens: self.flag() },
+            4 * VoidAfterRollback { keep_api_tokens: self.flag() },
             ReviewRecoveryCodes(vec![(subject, one_of!(self, CodeReview: Keep, Void, Notify(None), EndRegistration))]),
 
             AssignPasscode { subject, secret, life },

@@ -8,7 +8,7 @@ use crate::methods::factor_status::FactorStatus;
 use crate::run::RunContext;
 use crate::users::standing;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods};
-use passquorum_domain::state::contact::ContactKind;
+use passquorum_domain::types::contact_kind::ContactKind;
 
 /// A method with its place among the offered ones.
 pub(super) type OfferedMethod<'m> = (u8, &'m AuthenticationMethod);

@@ -4,7 +4,7 @@ use super::*;
 use crate::daily_tasks::hire;
 use crate::size::size;
 use crate::staff::upload;
-use passquorum_sites_engine::contacts::file::ContactFile;
+use passquorum_sites_engine::contact_import::file::ContactFile;
 
 const PAGE: &str = "/admin/contacts";
 
@@ -36,8 +36,10 @@ async fn a_file_gives_the_same_contact_however_it_was_saved() {
         texts.map(Vec::from).into_iter().chain([utf16("\u{feff}UPN\tContact\r\nalice\tann@home.example\r\n")])
     {
         let ContactFile { rows, problems, .. } = ContactFile::parse(&file).unwrap();
-        let report =
-            import::import(&world.ports(), &Actor::Realm, &rows, true).await.unwrap().with_problems(problems);
+        let report = contact_import::import(&world.ports(), &Actor::Realm, &rows, true)
+            .await
+            .unwrap()
+            .with_problems(problems);
         assert_eq!(
             report.summary(),
             "0 added, 0 changed, 0 removed, 1 unchanged, 0 with a problem",

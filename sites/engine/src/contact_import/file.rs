@@ -1,6 +1,6 @@
 //! Reads the contacts in a table as an HR system exports it. The names of the columns say what each holds.
 
-use super::import::{ContactRow, RowProblem};
+use super::{ContactRow, RowProblem};
 use passquorum_table::delimited::InputRow;
 use passquorum_table::{MARKUP_ERROR, Table, is_markup, workbook};
 use passquorum_text::{decode, fold_accents, strip_invisible};

@@ -1,7 +1,7 @@
 //! Finds the user of a row among the listed users, without a search in the directory.
 
-use super::PendingNotice;
-use super::import::ContactRow;
+use super::ContactRow;
+use crate::contacts::PendingNotice;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::profiles::survey::{SurveyedUser, UserSurvey};

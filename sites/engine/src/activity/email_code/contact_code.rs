@@ -1,6 +1,6 @@
 //! A code to the recorded contact, by email or as a text message. A run offers it only after a proof.
 
-use super::email_code::{self, CodePurpose, SEND_BUTTON};
+use super::{CodePurpose, SEND_BUTTON, build_form, lifetime_minutes, send_code, verify_code};
 use crate::contacts::Contact;
 use crate::contacts::messages::ContactSender;
 use crate::error::AppError;
@@ -20,14 +20,9 @@ pub(super) async fn show(
 ) -> Result<StepForm, AppError> {
     let (_, contact) = context.serving_contact().await?.ok_or_else(task_changed_error)?;
     let is_sent = context.progress.activity_state.code_sent;
-    let (lead, minutes) = (MessageKey("contact-sent-to"), email_code::lifetime_minutes(settings));
-    let mut form = email_code::build_form(
-        &contact.masked().into(),
-        is_sent.then_some(lead),
-        settings.digits,
-        minutes,
-        texts,
-    );
+    let (lead, minutes) = (MessageKey("contact-sent-to"), lifetime_minutes(settings));
+    let mut form =
+        build_form(&contact.masked().into(), is_sent.then_some(lead), settings.digits, minutes, texts);
     form.title = texts.text("contact-code-title");
     Ok(form)
 }
@@ -40,13 +35,11 @@ pub(super) async fn submit(
     let (id, contact) = context.serving_contact().await?.ok_or_else(task_changed_error)?;
     let purpose = CodePurpose::Contact(id);
     if form.text(SEND_BUTTON).is_none() {
-        return Ok(email_code::verify_code(context, settings, purpose, form)
-            .await?
-            .by_method(MethodId::RecordedContact));
+        return Ok(verify_code(context, settings, purpose, form).await?.by_method(MethodId::RecordedContact));
     }
     let record = context.read_account().await?;
     let to = if let Contact::Address(address) = &contact { Some((&record, address)) } else { None };
-    let code = match email_code::send_code(context, settings, purpose, to).await? {
+    let code = match send_code(context, settings, purpose, to).await? {
         Ok(code) => code,
         Err(problems) => return Ok(StepResult::retry(problems)),
     };

@@ -1,7 +1,10 @@
 //! Compares the rows of an import with the recorded contacts, and records those that differ. A user without a row keeps theirs.
 
-use super::user_index::{IndexedUser, UserIndex};
-use super::{Contact, ContactContent, PendingNotice};
+pub mod file;
+mod user_index;
+
+use self::user_index::{IndexedUser, UserIndex};
+use crate::contacts::{Contact, ContactContent, PendingNotice};
 use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
@@ -39,7 +42,7 @@ pub struct ContactRow {
 }
 
 impl ContactRow {
-    pub(super) fn check_count(count: usize) -> Result<(), String> {
+    fn check_count(count: usize) -> Result<(), String> {
         if count > MAX_ROWS {
             Err(format!("there are more than {MAX_ROWS} rows; split them"))
         } else {
