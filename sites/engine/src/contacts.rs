@@ -6,6 +6,7 @@
 pub(crate) mod messages;
 
 use crate::error::AppError;
+use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
 use crate::users::private_address::is_work_address;
 use crate::users::{self, credential_content, standing};
@@ -134,6 +135,16 @@ impl ContactStatus {
         let is_suspended = state.is_contact_suspended(subject);
         let serves_from = stored.and_then(|stored| stored.serves_from);
         (contact.is_some() || is_suspended).then_some(Self { contact, serves_from, is_suspended })
+    }
+
+    /// For operators.
+    pub(crate) fn into_message(self, now: Timestamp) -> Message {
+        let contact = self.contact.unwrap_or_default();
+        match self.serves_from.unwrap_or_else(|| now.plus(RecordedContact::WAITING_TIME)) {
+            _ if self.is_suspended => MessageKey("credential-suspended").with("usage", contact),
+            from if from > now => MessageKey("contact-from").with("contact", contact).with("from", from),
+            _ => contact.into(),
+        }
     }
 }
 

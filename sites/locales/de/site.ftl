@@ -106,7 +106,7 @@ enable-lead = Wir aktivieren jetzt Ihr Konto. Ihr Kennwort ändert sich nicht.
 enable-my-account = Mein Konto aktivieren
 passcode = Zugriffscode
 passcode-title = Geben Sie Ihren Zugriffscode ein
-passcode-lead = Geben Sie den Zugriffscode vom Helpdesk ein. Er gilt nur einmal. Groß- und Kleinschreibung, Leerzeichen und Bindestriche spielen keine Rolle.
+passcode-lead = Er gilt nur einmal. Groß- und Kleinschreibung, Leerzeichen und Bindestriche spielen keine Rolle.
 agreement-title = Bitte lesen und zustimmen
 accept = Ich habe den Text gelesen und stimme zu
 captcha-title = Eine kurze Prüfung
@@ -820,7 +820,7 @@ usual-profile-about = Ändern Sie Ihre Sicherheitsfragen und Antworten.
 usual-profile-by-methods = Ändern Sie, wie Sie Ihre Identität bestätigen.
 usual-passcode = Ich habe einen Zugriffscode
 usual-passcode-about = Verwenden Sie den Zugriffscode vom Helpdesk und wählen Sie neue Sicherheitsfragen.
-usual-passcode-by-methods = Verwenden Sie den Zugriffscode vom Helpdesk, um wieder Zugang zu Ihrem Konto zu erhalten.
+usual-passcode-by-methods = Verwenden Sie den Zugriffscode, um wieder Zugang zu Ihrem Konto zu erhalten.
 usual-notifications = Meine Benachrichtigungen
 usual-notifications-about = Wählen Sie, welche E‑Mails Sie erhalten.
 usual-question-school = Wie hieß Ihre erste Schule?
@@ -1210,6 +1210,8 @@ did-use-link = { $who } hat den Link für ein erstes Kennwort verwendet
 ## Erfasste Kontakte
 
 contact-name = Erfasster Kontakt
+contact-from = { $contact }, ab { $from }
+contact-serves-later = Ab { $at } können Sie sich auch von hier aus registrieren.
 method-contact = Code an den privaten Kontakt senden, den meine Organisation von mir hat
 contact-code-title = Geben Sie den Code ein, den wir Ihnen senden
 contact-sent-to = Wir haben einen Code an den privaten Kontakt gesendet, den Ihre Organisation von Ihnen hat:

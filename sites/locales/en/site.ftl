@@ -104,7 +104,7 @@ enable-lead = We will enable your account now. Your password won't change.
 enable-my-account = Enable my account
 passcode = Temporary access code
 passcode-title = Enter your temporary access code
-passcode-lead = Enter the code that the helpdesk gave you. It works once. Case, spaces and hyphens are ignored.
+passcode-lead = The code works once. Case, spaces and hyphens are ignored.
 agreement-title = Please read and accept
 accept = I have read this and accept it
 captcha-title = A short check
@@ -803,7 +803,7 @@ usual-profile-about = Change your security questions and answers.
 usual-profile-by-methods = Change how you verify your identity.
 usual-passcode = I have a temporary access code
 usual-passcode-about = Use the temporary access code that the helpdesk gave you, and choose new security questions.
-usual-passcode-by-methods = Use the temporary access code that the helpdesk gave you to get back into your account.
+usual-passcode-by-methods = Use the temporary access code to get back into your account.
 usual-notifications = My notifications
 usual-notifications-about = Choose your email notifications.
 # Stored answers belong to these questions. Never change what one asks, in any language: add a new one.
@@ -1192,6 +1192,8 @@ did-use-link = { $who } used the link for a first password
 ## Recorded contacts: the private email address or phone number that personnel has for a user
 
 contact-name = Recorded contact
+contact-from = { $contact }, from { $from }
+contact-serves-later = From { $at } you can also register from here.
 method-contact = Send a code to the private contact that my organisation has for me
 contact-code-title = Enter the code that we send you
 contact-sent-to = We sent a code to the private contact that your organisation has for you:

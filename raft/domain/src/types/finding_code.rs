@@ -112,6 +112,7 @@ finding_codes! {
     OneVisitorAddress, "one-visitor-address", Note, "Users outside the company network may be treated as inside it, or the reverse.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
     OpenObjection, "open-objection", Note, "These users cannot use their suspended methods.";
+    ContactObjection, "contact-objection", Note, "The recorded contacts of these users get no codes.";
     NoApprover, "no-approver", Note, "The helpdesk may be unable to help callers who have no method.";
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT, StopsDirectory;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT, StopsDirectory;

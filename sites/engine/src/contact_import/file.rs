@@ -8,19 +8,20 @@ use passquorum_text::{decode, fold_accents, strip_invisible};
 /// In base64 it still passes the shipped proxy configurations.
 pub const MAX_FILE_MIB: usize = 10;
 const MAX_UNPACKED_MIB: u64 = 256;
-const NO_HEADER_ERROR: &str = "no line names the columns; the first must have Contact, Private email or Mobile, \
-    and at least one of User name, Work email and Employee number";
+const NO_HEADER_ERROR: &str = "no line names both a column of contacts and a column of users; name one column Contact, \
+    and one User name, Work email or Employee number";
 
 // The names of columns, without anything but letters. The first that a file has counts.
 const NAME_WORDS: &str = "user username logonname login loginname account accountname samaccountname upn \
     userprincipalname userid benutzer benutzername anmeldename name fullname displayname employeename";
 const WORK_ADDRESS_WORDS: &str = "workaddress workemail workemailaddress workmail emailwork businessemail \
-    companyemail primaryemail dienstlicheemail email emailaddress mail emailadresse";
+    companyemail emailprimarywork primaryworkemail primaryemail dienstlicheemail email emailaddress mail emailadresse";
 const NUMBER_WORDS: &str = "employeenumber employeeno employeenr employeeid empid empno personnelnumber \
     personnelno staffnumber staffno staffid workerid personalnummer personalnr matricule";
 /// Of these every column counts, in this order.
 const CONTACT_WORDS: &str = "contact privatecontact recordedcontact privateemail privateemailaddress privatemail \
-    personalemail personalemailaddress homeemail emailhome emailprivate emailprivat emailpersonal privateaddress \
+    personalemail personalemailaddress homeemail emailhome emailprimaryhome primaryhomeemail \
+    emailprivate emailprivat emailpersonal privateaddress \
     privatemobile personalmobile privatenumber privatephone privatephonenumber personalphone personalphonenumber \
     mobile mobilephone mobilenumber mobilephonenumber cell cellphone mobil mobilnummer handy";
 /// Beside a contact these are usually the desk's.
@@ -103,7 +104,10 @@ impl Columns {
     fn find(row: &InputRow) -> Option<Self> {
         let titles: Vec<&str> = row.cells.iter().map(|cell| cell.as_deref().unwrap_or_default()).collect();
         let letters = |title: &&str| {
-            fold_accents(title).chars().filter(|character| character.is_alphanumeric()).collect()
+            fold_accents(&title.replace('#', "number"))
+                .chars()
+                .filter(|character| character.is_alphanumeric())
+                .collect()
         };
         let names: Vec<String> = titles.iter().map(letters).collect();
         let positions = |words: &str| -> Vec<usize> {

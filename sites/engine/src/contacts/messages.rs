@@ -145,9 +145,11 @@ async fn prepare_notice(
         let (policy, language) = (policy.and_then(|id| config.policy(id)), language.as_ref());
         let link = objection_link::for_contact(ports, policy, &user);
         let link = link.as_ref().map_or("", |link| link.as_str());
-        let mut addresses = Vec::from_iter(work_address);
+        // The former contact learns that it gets no more codes. A mask could look like its own.
+        let new = content.contact.as_ref().map(Contact::masked).unwrap_or_default();
+        let mut addresses = Vec::from_iter(work_address.map(|address| (address, new.as_str())));
         match (former, policy) {
-            (Some(Contact::Address(address)), _) => addresses.push(address),
+            (Some(Contact::Address(address)), _) => addresses.push((address, "")),
             (Some(Contact::Number { canonical, .. }), Some(policy)) => {
                 let sender = ContactSender { ports, tokens, config, policy, subject, language };
                 let message = (MessageKey("contact-message-changed"), "link");
@@ -157,16 +159,20 @@ async fn prepare_notice(
             }
             _ => {}
         }
-        let values = notify::common_parameters(ports)
-            .with(EmailParameter::UserName, &display_name)
-            .with(EmailParameter::Account, &account)
-            .with(EmailParameter::Contact, &content.contact.as_ref().map(Contact::masked).unwrap_or_default())
-            .with(EmailParameter::ObjectionLink, link);
         let policy = policy.map(|policy| policy.id);
-        let draft =
-            EmailDraft { template: EmailTemplate::PrivateAddressChanged, policy, language, values: &values };
         if let Some(settings) = &config.general.email {
-            for to in addresses {
+            for (to, contact) in addresses {
+                let values = notify::common_parameters(ports)
+                    .with(EmailParameter::UserName, &display_name)
+                    .with(EmailParameter::Account, &account)
+                    .with(EmailParameter::Contact, contact)
+                    .with(EmailParameter::ObjectionLink, link);
+                let draft = EmailDraft {
+                    template: EmailTemplate::PrivateAddressChanged,
+                    policy,
+                    language,
+                    values: &values,
+                };
                 let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
                 emails.push(SealedEmail {
                     id,

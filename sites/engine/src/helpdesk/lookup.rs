@@ -9,6 +9,7 @@ use super::person_status::{DEFAULT_HISTORY_ROWS, PersonRegistration, PersonStatu
 use super::{caller, caller_dialogue, ticket_number};
 use crate::audit::audit_text;
 use crate::connected_systems;
+use crate::contacts::ContactStatus;
 use crate::error::AppError;
 use crate::first_password::NewAccount;
 use crate::locale::{MessageKey, text};
@@ -157,6 +158,7 @@ async fn load_status(
         may_enforce_change,
         obstacles: logon.obstacles,
         account_locked_at: logon.locked_at,
+        contact: ContactStatus::read(ports, state, subject).map(|status| status.into_message(now)),
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
         password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
         config: Arc::clone(config),

@@ -62,6 +62,7 @@ pub struct PersonStatus {
     pub(super) obstacles: AccountObstacles,
     /// When the domain locked the account, if it says so.
     pub account_locked_at: Option<Timestamp>,
+    pub contact: Option<Message>,
     pub registration: PersonRegistration,
     pub(super) ability: ResetAbility,
     /// Whether the operator can still demand new security questions.

@@ -11,6 +11,7 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
+use passquorum_domain::types::time::Timestamp;
 
 impl RunContext<'_> {
     /// Why the run cannot continue at this location. It depends on the run's policy, which unknown names have too.
@@ -93,6 +94,15 @@ impl RunContext<'_> {
         Ok(self.factor_status(&state).await? == FactorStatus::NeverHad)
     }
 
+    async fn waiting_contact_start(&self) -> Result<Option<Timestamp>, AppError> {
+        let (state, subject) = (self.app.ports.consensus.local_state(), self.subject());
+        let start = state
+            .contact(subject)
+            .and_then(|contact| contact.serves_from)
+            .filter(|from| *from > self.app.ports.now() && !state.is_contact_suspended(subject));
+        Ok(if start.is_some() && !self.standing().await?.is_privileged() { start } else { None })
+    }
+
     /// Tells a user whose password is not enough to register why that is so.
     pub(crate) async fn explain_refused_registration(
         &self,
@@ -109,7 +119,14 @@ impl RunContext<'_> {
                 let advice = MessageKey("registration-try-later").with("at", until);
                 (self.texts().text("registration-password-new"), self.texts().format(&advice))
             } else if self.allows_first_registration(Location::Inside)? {
-                (self.texts().text("registration-inside-only"), self.texts().text("registration-try-inside"))
+                let mut advice = self.texts().text("registration-try-inside");
+                if let Some(at) = self.waiting_contact_start().await? {
+                    advice = format!(
+                        "{} {advice}",
+                        self.texts().format(&MessageKey("contact-serves-later").with("at", at))
+                    );
+                }
+                (self.texts().text("registration-inside-only"), advice)
             } else {
                 (self.texts().text("registration-ended"), self.texts().text("registration-ask-passcode"))
             };

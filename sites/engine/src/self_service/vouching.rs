@@ -104,7 +104,7 @@ async fn show_code(
         InputKind::Shown,
         &code.format_grouped(),
     );
-    Ok(page.with_text(texts.format(&lead).into()).with_fields([shown]))
+    Ok(page.with_text(texts.format(&lead).into()).with_fields([shown]).with_buttons([]))
 }
 
 pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -265,8 +265,11 @@ async fn find_by_name(context: &RunContext<'_>, name: &str) -> Result<Option<Use
     {
         return Ok(Some(matches.user().clone()));
     }
-    let Ok(query) = PersonQuery::parse(name) else { return Ok(None) };
+    if PersonQuery::parse(name).is_err() {
+        return Ok(None);
+    }
     let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
+    let query = PersonQuery::Prefixes(vec![name.clone()]);
     let mut users: Vec<UserRef> = Vec::new();
     for connection in config.user_connections() {
         let found =

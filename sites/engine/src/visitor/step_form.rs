@@ -36,6 +36,17 @@ impl StepForm {
     /// The choice of a method. If it is not required, a page shows its options as links.
     pub const METHOD_FIELD: &'static str = "method";
 
+    /// Whether it only shows the task's result.
+    #[must_use]
+    pub fn is_last(&self) -> bool {
+        self.buttons.is_empty()
+            && self
+                .groups
+                .iter()
+                .flat_map(|group| &group.fields)
+                .any(|field| matches!(field.input, InputKind::Shown))
+    }
+
     /// A form with this heading and the button *Continue*.
     pub fn new(kind: &str, title: String, texts: &Texts) -> Self {
         let buttons = vec![StepButton::new("", texts.text("continue"))];

@@ -76,6 +76,7 @@ async fn a_remote_user_registers_with_the_password_and_a_recorded_contact_and_re
     assert_eq!(browser.post(STEP, &[("code", "000000")]).await.heading(), CODE_PAGE);
     assert_eq!(enter_emailed_code(&world, &mut browser).await.heading(), METHODS);
     let key = add_app(&world, &mut browser, 0).await;
+    assert!(!browser.get(STEP).await.html.contains("data-recommended"), "she needs no private address");
 
     send_all(&world);
     let (mut browser, first) = from_home(&world, "forgot-password").await;
@@ -114,9 +115,17 @@ async fn each_change_is_announced_and_serves_nothing_for_seven_days() {
         [(HOME, vec![WORK]), (OTHER, vec![WORK, HOME]), ("", vec![WORK, OTHER]), (OTHER, vec![WORK])]
     {
         record(&world, "alice", contact).await;
+        let is_honest = |email: &passquorum_domain::email::EmailMessage| {
+            email.to.as_str() == WORK || email.text.contains("no more codes")
+        };
+        assert!(letters(&world).iter().all(is_honest));
         assert_eq!(recipients(&world), told);
+        let helpdesk = find(&mut hilda(&world).await, "alice").await.html;
+        assert_eq!(helpdesk.contains("@h***.example, from "), !contact.is_empty(), "{helpdesk}");
         world.clock.forward(Span::hours(7 * 24 - 1));
-        assert_ne!(begin_registration(&world).await.1.heading(), CODE_PAGE);
+        let (_, page) = begin_registration(&world).await;
+        assert_ne!(page.heading(), CODE_PAGE);
+        assert_eq!(page.html.contains("you can also register from here"), !contact.is_empty());
         world.clock.forward(Span::hours(1));
         assert_eq!(begin_registration(&world).await.1.heading() == CODE_PAGE, !contact.is_empty());
         send_all(&world);
@@ -135,6 +144,7 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
     assert!(!world.consensus.state().has_open_objection(subject(&world, "alice"), world.clock.now()));
     assert_eq!(overview(&world, "alice", PASSWORD[0].1).await.1.heading(), METHODS);
 
+    assert!(administrator(&world).await.get("/admin/").await.html.contains("recorded contact as wrong: 1"));
     record(&world, "alice", "").await;
     assert_eq!(record(&world, "alice", HOME).await.problems.len(), 1);
     world.clock.forward(Span::days(30));

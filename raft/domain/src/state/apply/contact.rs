@@ -41,6 +41,11 @@ impl RealmState {
             .map(|objection| objection.at)
     }
 
+    #[must_use]
+    pub fn open_contact_objection_count(&self) -> usize {
+        self.contact_objections.values().filter(|objection| objection.is_open).count()
+    }
+
     /// The changes of which the users are still to be told.
     pub fn unnotified_contacts(&self) -> impl Iterator<Item = (KeyedHash, &RecordedContact)> {
         self.contact_index.unnotified.iter().filter_map(|subject| Some((*subject, self.contact(*subject)?)))

@@ -27,6 +27,8 @@ pub(super) struct MethodOverview<'s> {
     /// Whether the address is offered as the second method outside.
     is_address_supplement: bool,
     is_privileged: bool,
+    /// A recorded contact does what the address would.
+    has_contact: bool,
     accepted_passkeys: Option<StepField>,
     status: FactorStatus,
     may_have_lost_device: bool,
@@ -54,6 +56,7 @@ impl<'s> MethodOverview<'s> {
             address: None,
             is_address_supplement: false,
             is_privileged: false,
+            has_contact: false,
             accepted_passkeys: None,
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
@@ -92,6 +95,7 @@ impl<'s> MethodOverview<'s> {
             is_address_supplement: settings.goal != RegistrationGoal::Count
                 && context.config().takes_private_address(context.policy()?),
             is_privileged: context.standing().await?.is_privileged(),
+            has_contact: state.serving_contact(context.subject(), ports.now()).is_some(),
             accepted_passkeys,
             status,
             may_have_lost_device,
@@ -184,6 +188,7 @@ impl<'s> MethodOverview<'s> {
                 None => {
                     self.is_address_supplement
                         && !self.is_privileged
+                        && !self.has_contact
                         && *method == RegistrableMethod::PrivateAddress
                 }
             });

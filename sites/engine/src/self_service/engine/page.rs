@@ -130,7 +130,13 @@ impl Engine {
                 }
             }
         }
-        let page = RunPage { bar: progress_bar(&run.activities, current, &texts), content, time_left };
+        let mut bar = progress_bar(&run.activities, current, &texts);
+        if progress.consent == Some(run::ConsentPurpose::Vouching)
+            && let [.., consent, _] = bar.as_mut_slice()
+        {
+            consent.label = texts.text("part-passcode");
+        }
+        let page = RunPage { bar, content, time_left };
         CurrentStep::new(run, &page).map(Box::new)
     }
 

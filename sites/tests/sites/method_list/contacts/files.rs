@@ -30,6 +30,7 @@ async fn a_file_gives_the_same_contact_however_it_was_saved() {
         "sep=|\nPrivate email|Work email\nann@home.example|alice@corp.example\n",
         "Staff list\n\nEmployee ID,Name,Personal Email,Mobile\n42,\"Ames, Alice\",ann@home.example,555\n",
         "Personalnummer;Contact\n=\"0042\";Ann <ann@home.example>\n",
+        "Employee #,Worker,Email - Primary Home\n42,Alice Ames,ann@home.example\n",
         "Full name,Contact\rAlice  Ames,ann@home.example\r",
     ];
     for file in
