@@ -23,7 +23,7 @@ use passquorum_reports::{Calendar, CauseCount, DateRange, Day, DayCount, cause_l
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
-use passquorum_sites_engine::profiles::objectors::{self, ObjectorList};
+use passquorum_sites_engine::profiles::objectors::{self, ObjectionKind, ObjectorList};
 use passquorum_sites_engine::staff::permission::Permission;
 use rollout::RolloutChecklist;
 use std::collections::BTreeMap;
@@ -148,9 +148,14 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
     let mut view = cluster::build_overview(&context);
-    if objectors.iter().any(|list| !list.is_alert_only) {
-        // That list says the same, with names.
-        view.findings.retain(|(_, _, finding)| finding.code != FindingCode::OpenObjection);
+    // These lists say the same, with names.
+    for (kind, code) in [
+        (ObjectionKind::Open, FindingCode::OpenObjection),
+        (ObjectionKind::Contact, FindingCode::ContactObjection),
+    ] {
+        if objectors.iter().any(|list| list.kind == kind) {
+            view.findings.retain(|(_, _, finding)| finding.code != code);
+        }
     }
     let mut advice = Vec::new();
     if stats.is_some() {

@@ -234,10 +234,10 @@ pub fn describe_event(event: &AuditEvent) -> String {
             format!("Bulk task {task} ended, {failed} users with a problem")
         }
         AuditEvent::Contact(ContactEvent::Recorded(people)) => {
-            format!("Recorded contacts of {} users changed", people.len())
+            format!("Recorded contacts changed: {}", people.len())
         }
         AuditEvent::Contact(ContactEvent::Notified(people)) => {
-            format!("Waiting time of {} recorded contacts begun", people.len())
+            format!("Recorded contacts whose waiting time has begun: {}", people.len())
         }
         AuditEvent::Contact(ContactEvent::Suspended) => {
             "Objected to the recorded contact, which is suspended".to_owned()

@@ -63,7 +63,7 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     notices.extend(super::leaver_notices::list(&state, ports.now()));
     notices.extend(pending_deletion(ports));
     notices.extend(describe_objections(state.open_objections(ports.now()).count()));
-    notices.extend(describe_contact_objections(state.open_contact_objection_count()));
+    notices.extend(describe_contact_objections(state.open_contact_objections().count()));
     ports.consensus.board().set(BOARD_SOURCE, notices.clone());
     notices
 }
@@ -213,7 +213,7 @@ fn check_namesakes(ports: &Ports, config: &RealmConfig, connection: &DomainConne
 
 fn describe_contact_objections(count: usize) -> Option<Finding> {
     let message = format!("Users who have reported their recorded contact as wrong: {count}.");
-    let remedy = "Find them with passquorum report show user-actions --action objection. Import the right contact, then clear the report on the user's page or with passquorum user clear-objection USER.";
+    let remedy = "Find them on the dashboard. Import the right contact, then clear the report on the user's page or with passquorum user clear-objection USER.";
     (count > 0).then(|| Finding::new(FindingCode::ContactObjection, message, remedy))
 }
 

@@ -145,8 +145,8 @@ async fn prepare_notice(
         let (policy, language) = (policy.and_then(|id| config.policy(id)), language.as_ref());
         let link = objection_link::for_contact(ports, policy, &user);
         let link = link.as_ref().map_or("", |link| link.as_str());
-        // The former contact learns that it gets no more codes. A mask could look like its own.
-        let new = content.contact.as_ref().map(Contact::masked).unwrap_or_default();
+        // The user reads the new contact whole, since a mask would also fit a thief's. The former one only learns that it ends.
+        let new = content.contact.as_ref().map(Contact::key).unwrap_or_default();
         let mut addresses = Vec::from_iter(work_address.map(|address| (address, new.as_str())));
         match (former, policy) {
             (Some(Contact::Address(address)), _) => addresses.push((address, "")),

@@ -6,6 +6,7 @@ use crate::ports::Ports;
 use futures::future::OptionFuture;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::contact::ContactEvent;
 use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -16,9 +17,16 @@ use tokio::time::{Instant, timeout_at};
 const MAX_NAMES: usize = 20;
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ObjectionKind {
+    Open,
+    /// It came during a recovery, and so locked nothing.
+    AlertOnly,
+    Contact,
+}
+
 pub struct ObjectorList {
-    /// Whether these objections came during a recovery, and so locked nothing.
-    pub is_alert_only: bool,
+    pub kind: ObjectionKind,
     /// Logon names, the latest objection first.
     pub names: Vec<String>,
     /// The users beyond the limit, and those whom neither the directory nor the audit names.
@@ -31,9 +39,13 @@ pub async fn list(ports: &Ports, state: &RealmState) -> Vec<ObjectorList> {
     let mut open: Vec<_> = state.open_objections(now).collect();
     open.sort_by_key(|subject| Reverse(state.objection(*subject, now).map(|objection| objection.at)));
     let alerted = state.users_with_event(EventKind::ObjectionAlerted, now);
+    let mut contacts: Vec<_> = state.open_contact_objections().collect();
+    contacts.sort_by_key(|subject| Reverse(state.contact_objection(*subject)));
     let deadline = Instant::now() + LOOKUP_TIMEOUT;
     let mut lists = Vec::new();
-    for (is_alert_only, subjects) in [(false, open), (true, alerted)] {
+    for (kind, subjects) in
+        [(ObjectionKind::Open, open), (ObjectionKind::AlertOnly, alerted), (ObjectionKind::Contact, contacts)]
+    {
         let mut names = Vec::new();
         for subject in subjects.iter().copied().take(MAX_NAMES) {
             let read =
@@ -42,7 +54,7 @@ pub async fn list(ports: &Ports, state: &RealmState) -> Vec<ObjectorList> {
             names.extend(name.or_else(|| find_audited_name(ports, state, subject)));
         }
         if !subjects.is_empty() {
-            lists.push(ObjectorList { is_alert_only, unnamed_count: subjects.len() - names.len(), names });
+            lists.push(ObjectorList { kind, unnamed_count: subjects.len() - names.len(), names });
         }
     }
     lists
@@ -59,8 +71,9 @@ async fn read_name(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Opt
 }
 
 fn find_audited_name(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Option<String> {
-    let record =
-        state.audit_of(subject).find(|record| matches!(record.event, AuditEvent::Objected { .. }))?;
+    let record = state.audit_of(subject).find(|record| {
+        matches!(record.event, AuditEvent::Objected { .. } | AuditEvent::Contact(ContactEvent::Suspended))
+    })?;
     let note = ports.vault.open(KeyPurpose::AuditDetail, &[], state.readable_detail(record)?).ok()?;
     AuditNote(&String::from_utf8_lossy(&note)).quoted_name()
 }

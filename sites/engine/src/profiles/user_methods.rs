@@ -237,7 +237,10 @@ pub async fn clear_objection(
     cleared.extend(state.contact_objection(subject).map(|_| MethodId::RecordedContact));
     let mut emails = PromisedEmails::default();
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
-    if let Some(policy) = policy.or(config.policies.first()) {
+    // An objection to a contact has locked nothing.
+    if let Some(policy) =
+        policy.or(config.policies.first()).filter(|_| state.has_open_objection(subject, ports.now()))
+    {
         let (task, template) = ("Administrator: clear objection", EmailTemplate::LockLifted);
         let (record, user) = (&matches.first.record, state.party(subject));
         let variant = Some(EmailParameter::ObjectionCleared);

@@ -119,14 +119,15 @@ impl RunContext<'_> {
                 let advice = MessageKey("registration-try-later").with("at", until);
                 (self.texts().text("registration-password-new"), self.texts().format(&advice))
             } else if self.allows_first_registration(Location::Inside)? {
-                let mut advice = self.texts().text("registration-try-inside");
-                if let Some(at) = self.waiting_contact_start().await? {
-                    advice = format!(
-                        "{} {advice}",
-                        self.texts().format(&MessageKey("contact-serves-later").with("at", at))
-                    );
+                match self.waiting_contact_start().await? {
+                    Some(at) => [MessageKey("contact-serves-later"), MessageKey("registration-try-later")]
+                        .map(|key| self.texts().format(&key.with("at", at)))
+                        .into(),
+                    None => (
+                        self.texts().text("registration-inside-only"),
+                        self.texts().text("registration-try-inside"),
+                    ),
                 }
-                (self.texts().text("registration-inside-only"), advice)
             } else {
                 (self.texts().text("registration-ended"), self.texts().text("registration-ask-passcode"))
             };

@@ -105,7 +105,10 @@ impl Scene {
             Rule::Objections => {
                 let ports = world.ports();
                 let lists = objectors::list(&ports, &world.consensus.state()).await;
-                let lists: Vec<_> = lists.iter().map(|list| (list.is_alert_only, &list.names)).collect();
+                let lists: Vec<_> = lists
+                    .iter()
+                    .map(|list| (list.kind == objectors::ObjectionKind::AlertOnly, &list.names))
+                    .collect();
                 let repeated = objection::confirm(world, &self.link).await;
                 let (earlier, name) = (objection::links(world), LoginName::parse("alice").unwrap());
                 user_methods::assign_passcode(&ports, &Actor::Realm, &name, Span::days(1), None)

@@ -137,6 +137,7 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
     let world = recommended();
     record(&world, "alice", "thief@home.example").await;
     let notice = letters(&world).remove(0).text;
+    assert!(notice.contains("thief@home.example"), "{notice}");
     let mut browser = Browser::new(world.node("n1"));
     browser.get(OBJECTION_PATH).await;
     let link = notice.lines().find(|line| line.contains(OBJECTION_PATH)).unwrap();
@@ -144,7 +145,12 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
     assert!(!world.consensus.state().has_open_objection(subject(&world, "alice"), world.clock.now()));
     assert_eq!(overview(&world, "alice", PASSWORD[0].1).await.1.heading(), METHODS);
 
-    assert!(administrator(&world).await.get("/admin/").await.html.contains("recorded contact as wrong: 1"));
+    let dashboard = administrator(&world).await.get("/admin/").await;
+    assert!(
+        between(&dashboard, "Objections to recorded contacts", "</li>").contains("alice"),
+        "{}",
+        dashboard.html
+    );
     record(&world, "alice", "").await;
     assert_eq!(record(&world, "alice", HOME).await.problems.len(), 1);
     world.clock.forward(Span::days(30));

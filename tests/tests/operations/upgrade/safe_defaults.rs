@@ -1,4 +1,5 @@
-//! Until the upgrade is finalised, both releases read an absent safeguard as off, and count attempts alike.
+//! Until the upgrade is finalised, both releases read an absent safeguard as off, and count attempts alike. Nobody has a
+//! contact or vouches.
 
 use super::{Site, words};
 use passquorum_tests::rig::https::{self, Trust};
@@ -15,6 +16,18 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
         for (reader, node) in nodes {
             site.run_cli(reader, node, &["config", "apply", &tree]).await.unwrap();
         }
+    }
+    let contacts = site.folder.path().join("contacts.csv");
+    std::fs::write(&contacts, "user,contact\ncarol,carol@home.example\n").unwrap();
+    let vouching =
+        format!("policies.{}.safeguards.vouching", before["policies"][0]["name"].as_str().unwrap());
+    for arguments in [
+        vec!["user", "import-contacts", contacts.to_str().unwrap()],
+        words("token create --api --name hr --scope contacts"),
+        vec!["config", "set", &vouching, "true"],
+    ] {
+        let refusal = site.refusal(&site.new, new, &arguments).await;
+        assert!(refusal.contains("upgrade finalise"), "{arguments:?}: {refusal}");
     }
     assert_eq!(site.json(new, &words("config show")).await, before);
 

@@ -41,9 +41,8 @@ impl RealmState {
             .map(|objection| objection.at)
     }
 
-    #[must_use]
-    pub fn open_contact_objection_count(&self) -> usize {
-        self.contact_objections.values().filter(|objection| objection.is_open).count()
+    pub fn open_contact_objections(&self) -> impl Iterator<Item = KeyedHash> {
+        self.contact_objections.iter().filter(|(_, objection)| objection.is_open).map(|(subject, _)| *subject)
     }
 
     /// The changes of which the users are still to be told.
