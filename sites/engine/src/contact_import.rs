@@ -185,7 +185,9 @@ pub async fn import(
             _ => ChangeKind::Changed,
         };
         report.changes.push(RowChange { line: row.line, user: row.user.logon_name.clone(), change });
-        let former = notice.map_or(current, |notice| notice.former);
+        // A disputed contact may be a thief's, who must get no link.
+        let former =
+            notice.map_or(current, |notice| notice.former).filter(|_| !state.is_contact_suspended(subject));
         let notice = Some(PendingNotice { former, ..row.user.notice.clone() });
         changes.push((subject, ContactContent { contact: row.contact.clone(), notice }));
     }

@@ -460,7 +460,7 @@ contact-recorded =
 
     vaše organizace zaevidovala k vašemu účtu { $account } tento soukromý kontakt: { $contact }
 
-    Po sedmi dnech na něj mohou chodit kódy, které vám pomohou se zaregistrovat a resetovat heslo z domova. Takový kód sám o sobě nikdy nestačí. Pokud je kontakt váš, nemusíte nic dělat.
+    Nahrazuje případný dřívější kontakt, proto zkontrolujte, zda je napsán správně. Po sedmi dnech na něj mohou chodit kódy, které vám pomohou se zaregistrovat a resetovat heslo z domova. Takový kód sám o sobě nikdy nestačí. Pokud je kontakt váš, nemusíte nic dělat.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Váš soukromý kontakt byl odebrán
 contact-removed =
     Dobrý den, { $user_name },
 
-    vaše organizace odebrala soukromý kontakt, který evidovala k vašemu účtu { $account }. Kódy na něj už chodit nebudou.
+    vaše organizace odebrala soukromý kontakt, který evidovala k vašemu účtu { $account }. Kódy na něj už chodit nebudou. Mohl ho nahradit jiný kontakt.
 
     { $organisation }
 

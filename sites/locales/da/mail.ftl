@@ -460,7 +460,7 @@ contact-recorded =
 
     Din organisation har noteret denne private kontaktoplysning til din konto { $account }: { $contact }
 
-    Efter syv dage kan den modtage koder, der hjælper dig med at registrere dig og nulstille din adgangskode hjemmefra. Sådan en kode er aldrig nok alene. Hvis kontaktoplysningen er din, skal du ikke gøre noget.
+    Den erstatter en eventuel tidligere, så kontrollér, at den er skrevet rigtigt. Efter syv dage kan den modtage koder, der hjælper dig med at registrere dig og nulstille din adgangskode hjemmefra. Sådan en kode er aldrig nok alene. Hvis kontaktoplysningen er din, skal du ikke gøre noget.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Din private kontaktoplysning er fjernet
 contact-removed =
     Hej { $user_name }
 
-    Din organisation har fjernet den private kontaktoplysning, der var noteret til din konto { $account }. Den får ikke flere koder.
+    Din organisation har fjernet den private kontaktoplysning, der var noteret til din konto { $account }. Den får ikke flere koder. En anden kontaktoplysning kan have erstattet den.
 
     { $organisation }
 

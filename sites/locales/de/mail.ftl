@@ -460,7 +460,7 @@ contact-recorded =
 
     Ihre Organisation hat diesen privaten Kontakt für Ihr Konto { $account } erfasst: { $contact }
 
-    Nach sieben Tagen kann er Codes erhalten, die Ihnen helfen, sich zu registrieren und Ihr Kennwort von zu Hause aus zurückzusetzen. Ein solcher Code allein genügt nie. Wenn es Ihr Kontakt ist, müssen Sie nichts tun.
+    Er ersetzt einen etwaigen früheren Kontakt. Prüfen Sie daher die Schreibweise. Nach sieben Tagen kann er Codes erhalten, die Ihnen helfen, sich zu registrieren und Ihr Kennwort von zu Hause aus zurückzusetzen. Ein solcher Code allein genügt nie. Wenn es Ihr Kontakt ist, müssen Sie nichts tun.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Ihr privater Kontakt wurde entfernt
 contact-removed =
     Guten Tag { $user_name },
 
-    Ihre Organisation hat den privaten Kontakt entfernt, den sie für Ihr Konto { $account } erfasst hatte. Er erhält keine Codes mehr.
+    Ihre Organisation hat den privaten Kontakt entfernt, den sie für Ihr Konto { $account } erfasst hatte. Er erhält keine Codes mehr. Möglicherweise wurde er durch einen anderen Kontakt ersetzt.
 
     { $organisation }
 

@@ -462,7 +462,7 @@ contact-recorded =
 
     Your organisation has recorded this private contact for your account { $account }: { $contact }
 
-    After seven days it can get codes that help you to register, and to reset your password from home. Such a code is never enough alone. If the contact is yours, no action is needed.
+    It replaces any earlier one, so check its spelling. After seven days it can get codes that help you to register, and to reset your password from home. Such a code is never enough alone. If the contact is yours, no action is needed.
 
     { $organisation }
 
@@ -470,7 +470,7 @@ contact-removed-subject = Your private contact was removed
 contact-removed =
     Hello { $user_name },
 
-    Your organisation has removed the private contact that it had recorded for your account { $account }. It gets no more codes.
+    Your organisation has removed the private contact that it had recorded for your account { $account }. It gets no more codes. Another contact may have taken its place.
 
     { $organisation }
 

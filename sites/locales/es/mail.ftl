@@ -460,7 +460,7 @@ contact-recorded =
 
     Su organización ha guardado este contacto personal para su cuenta { $account }: { $contact }
 
-    Pasados siete días, podrá recibir códigos que le ayudan a registrarse y a restablecer su contraseña desde casa. Un código así nunca basta por sí solo. Si el contacto es suyo, no tiene que hacer nada.
+    Sustituye a cualquier contacto anterior, así que compruebe que está bien escrito. Pasados siete días, podrá recibir códigos que le ayudan a registrarse y a restablecer su contraseña desde casa. Un código así nunca basta por sí solo. Si el contacto es suyo, no tiene que hacer nada.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Se ha quitado su contacto personal
 contact-removed =
     Hola, { $user_name }:
 
-    Su organización ha quitado el contacto personal que tenía guardado para su cuenta { $account }. Ese contacto ya no recibirá códigos.
+    Su organización ha quitado el contacto personal que tenía guardado para su cuenta { $account }. Ese contacto ya no recibirá códigos. Es posible que otro contacto lo haya sustituido.
 
     { $organisation }
 

@@ -460,7 +460,7 @@ contact-recorded =
 
     Votre organisation a ajouté ce contact personnel au dossier de votre compte { $account } : { $contact }
 
-    Au bout de sept jours, il pourra recevoir des codes qui vous aident à vous inscrire et à réinitialiser votre mot de passe depuis chez vous. Un tel code ne suffit jamais à lui seul. Si ce contact est le vôtre, vous n’avez rien à faire.
+    Il remplace tout contact précédent. Vérifiez donc son orthographe. Au bout de sept jours, il pourra recevoir des codes qui vous aident à vous inscrire et à réinitialiser votre mot de passe depuis chez vous. Un tel code ne suffit jamais à lui seul. Si ce contact est le vôtre, vous n’avez rien à faire.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Votre contact personnel a été supprimé
 contact-removed =
     Bonjour { $user_name },
 
-    Votre organisation a supprimé le contact personnel qui figurait au dossier de votre compte { $account }. Il ne recevra plus de codes.
+    Votre organisation a supprimé le contact personnel qui figurait au dossier de votre compte { $account }. Il ne recevra plus de codes. Un autre contact l’a peut-être remplacé.
 
     { $organisation }
 

@@ -460,7 +460,7 @@ contact-recorded =
 
     la sua organizzazione ha inserito in anagrafica questo recapito personale per il suo account { $account }: { $contact }
 
-    Dopo sette giorni potrà ricevere codici che la aiutano a registrarsi e a reimpostare la password da casa. Un codice di questo tipo non basta mai da solo. Se il recapito è suo, non deve fare nulla.
+    Sostituisce l’eventuale recapito precedente, quindi controlli che sia scritto correttamente. Dopo sette giorni potrà ricevere codici che la aiutano a registrarsi e a reimpostare la password da casa. Un codice di questo tipo non basta mai da solo. Se il recapito è suo, non deve fare nulla.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Il suo recapito personale è stato rimosso
 contact-removed =
     Gentile { $user_name },
 
-    la sua organizzazione ha rimosso il recapito personale che aveva in anagrafica per il suo account { $account }. Il recapito non riceverà più codici.
+    la sua organizzazione ha rimosso il recapito personale che aveva in anagrafica per il suo account { $account }. Il recapito non riceverà più codici. Potrebbe essere stato sostituito da un altro recapito.
 
     { $organisation }
 

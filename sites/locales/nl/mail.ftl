@@ -460,7 +460,7 @@ contact-recorded =
 
     Uw organisatie heeft dit privécontactgegeven vastgelegd voor uw account { $account }: { $contact }
 
-    Na zeven dagen kan het codes ontvangen die u helpen om u te registreren en thuis uw wachtwoord opnieuw in te stellen. Zo’n code alleen is nooit genoeg. Is het contactgegeven van u, dan hoeft u niets te doen.
+    Het vervangt een eventueel eerder contactgegeven, dus controleer de spelling. Na zeven dagen kan het codes ontvangen die u helpen om u te registreren en thuis uw wachtwoord opnieuw in te stellen. Zo’n code alleen is nooit genoeg. Is het contactgegeven van u, dan hoeft u niets te doen.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Uw privécontactgegeven is verwijderd
 contact-removed =
     Beste { $user_name },
 
-    Uw organisatie heeft het privécontactgegeven verwijderd dat voor uw account { $account } was vastgelegd. Het ontvangt geen codes meer.
+    Uw organisatie heeft het privécontactgegeven verwijderd dat voor uw account { $account } was vastgelegd. Het ontvangt geen codes meer. Mogelijk is er een ander contactgegeven voor in de plaats gekomen.
 
     { $organisation }
 

@@ -460,7 +460,7 @@ contact-recorded =
 
     Twoja organizacja zapisała ten prywatny kontakt dla Twojego konta { $account }: { $contact }
 
-    Po siedmiu dniach będzie mógł otrzymywać kody, które pomogą Ci się zarejestrować i zresetować hasło z domu. Sam taki kod nigdy nie wystarcza. Jeśli to Twój kontakt, nie musisz nic robić.
+    Zastępuje on ewentualny wcześniejszy kontakt, dlatego sprawdź jego pisownię. Po siedmiu dniach będzie mógł otrzymywać kody, które pomogą Ci się zarejestrować i zresetować hasło z domu. Sam taki kod nigdy nie wystarcza. Jeśli to Twój kontakt, nie musisz nic robić.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Usunięto Twój prywatny kontakt
 contact-removed =
     Dzień dobry, { $user_name },
 
-    Twoja organizacja usunęła prywatny kontakt zapisany dla Twojego konta { $account }. Nie będzie on już otrzymywać kodów.
+    Twoja organizacja usunęła prywatny kontakt zapisany dla Twojego konta { $account }. Nie będzie on już otrzymywać kodów. Mógł go zastąpić inny kontakt.
 
     { $organisation }
 

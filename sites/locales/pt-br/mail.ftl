@@ -460,7 +460,7 @@ contact-recorded =
 
     Sua organização registrou este contato pessoal para sua conta { $account }: { $contact }
 
-    Após sete dias, ele poderá receber códigos que ajudam você a se cadastrar e a redefinir sua senha de casa. Um código desses nunca basta sozinho. Se o contato é seu, não é preciso fazer nada.
+    Ele substitui qualquer contato anterior; por isso, confira a grafia. Após sete dias, ele poderá receber códigos que ajudam você a se cadastrar e a redefinir sua senha de casa. Um código desses nunca basta sozinho. Se o contato é seu, não é preciso fazer nada.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Seu contato pessoal foi removido
 contact-removed =
     Olá, { $user_name },
 
-    Sua organização removeu o contato pessoal que havia registrado para sua conta { $account }. Ele não receberá mais códigos.
+    Sua organização removeu o contato pessoal que havia registrado para sua conta { $account }. Ele não receberá mais códigos. Outro contato pode ter tomado o lugar dele.
 
     { $organisation }
 

@@ -460,7 +460,7 @@ contact-recorded =
 
     A sua organização registou este contacto pessoal para a sua conta { $account }: { $contact }
 
-    Após sete dias, este pode receber códigos que ajudam a registar-se e a repor a palavra-passe a partir de casa. Um código destes nunca basta por si só. Se o contacto é seu, não precisa de fazer nada.
+    Substitui qualquer contacto anterior, por isso verifique se está bem escrito. Após sete dias, este pode receber códigos que ajudam a registar-se e a repor a palavra-passe a partir de casa. Um código destes nunca basta por si só. Se o contacto é seu, não precisa de fazer nada.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = O seu contacto pessoal foi removido
 contact-removed =
     Olá, { $user_name },
 
-    A sua organização removeu o contacto pessoal que tinha registado para a sua conta { $account }. Este já não recebe códigos.
+    A sua organização removeu o contacto pessoal que tinha registado para a sua conta { $account }. Este já não recebe códigos. Pode ter sido substituído por outro contacto.
 
     { $organisation }
 

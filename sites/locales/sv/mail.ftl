@@ -460,7 +460,7 @@ contact-recorded =
 
     Din organisation har noterat den här privata kontaktuppgiften för ditt konto { $account }: { $contact }
 
-    Efter sju dagar kan den få koder som hjälper dig att registrera dig och att återställa lösenordet hemifrån. En sådan kod räcker aldrig ensam. Om kontaktuppgiften är din behöver du inte göra något.
+    Den ersätter en eventuell tidigare uppgift, så kontrollera stavningen. Efter sju dagar kan den få koder som hjälper dig att registrera dig och att återställa lösenordet hemifrån. En sådan kod räcker aldrig ensam. Om kontaktuppgiften är din behöver du inte göra något.
 
     { $organisation }
 
@@ -468,7 +468,7 @@ contact-removed-subject = Din privata kontaktuppgift har tagits bort
 contact-removed =
     Hej { $user_name }!
 
-    Din organisation har tagit bort den privata kontaktuppgift som var noterad för ditt konto { $account }. Den får inga fler koder.
+    Din organisation har tagit bort den privata kontaktuppgift som var noterad för ditt konto { $account }. Den får inga fler koder. En annan kontaktuppgift kan ha ersatt den.
 
     { $organisation }
 

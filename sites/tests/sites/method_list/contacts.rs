@@ -152,6 +152,7 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
         dashboard.html
     );
     record(&world, "alice", "").await;
+    assert!(recipients(&world).iter().all(|to| to != "thief@home.example"));
     assert_eq!(record(&world, "alice", HOME).await.problems.len(), 1);
     world.clock.forward(Span::days(30));
     assert_ne!(begin_registration(&world).await.1.heading(), CODE_PAGE);
