@@ -245,7 +245,7 @@ suite_full-size() {
     PASSQUORUM_FULL_SIZE=yes PROPTEST_CASES=256 run_tests --
     PASSQUORUM_FULL_SIZE=yes run_unprivileged --test cli -- mistakes::no_short
 }
-suite_year() { PASSQUORUM_FULL_YEAR=clients PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
+suite_year() { PASSQUORUM_FULL_YEAR=vouching PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
 suite_features() { await features || failed+=("$current"); }
 suite_seeds() { await seeds || failed+=("$current"); }
 

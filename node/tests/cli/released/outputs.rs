@@ -126,6 +126,7 @@ const COMMANDS: &[&str] = &[
     "user erase-history alice --yes",
     "user first-password alice --to alice@home.example",
     "user forget-claim alice",
+    "user import-contacts contacts.csv",
     "user import-profiles answers.csv",
     "user methods alice",
     "user passcode alice",
@@ -142,6 +143,7 @@ fn write_inputs(folder: &Path) {
     std::os::unix::fs::symlink(golden().join("66eb5fee"), path("release")).unwrap();
     std::fs::write(path("input.txt"), "a long enough passphrase\n").unwrap();
     std::fs::write(path("answers.csv"), "user,question,answer\nalice,Which town?,Lakeford\n").unwrap();
+    std::fs::write(path("contacts.csv"), "user,contact\nalice,alice@home.example\n").unwrap();
     std::fs::write(path("export.txt"), format!("alice:{NT_HASH}\n")).unwrap();
     std::fs::write(path("hashes.txt"), format!("{NT_HASH}:1\n")).unwrap();
     let built = run(&["password", "breach", "build", &path("hashes.txt"), "--out", &path("breaches")]);

@@ -27,7 +27,7 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
         vec!["config", "set", &vouching, "true"],
     ] {
         let refusal = site.refusal(&site.new, new, &arguments).await;
-        assert!(refusal.contains("upgrade finalise"), "{arguments:?}: {refusal}");
+        assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{arguments:?}: {refusal}");
     }
     assert_eq!(site.json(new, &words("config show")).await, before);
 
