@@ -164,7 +164,8 @@ fn a_contact_or_its_import_never_counts_alone_and_a_voucher_reaches_no_privilege
         (Contact, Ordinary, NeverHad, vec![], false),
         (Contact, Ordinary, Registered, vec![], false),
         (Contact, Ordinary, Removed, vec![Password], false),
-        (Contact, Ordinary, Registered, vec![RecoveryCodes], true),
+        // This victim has confirmed a private address, which a contact does not replace.
+        (Contact, Ordinary, Registered, vec![RecoveryCodes], false),
         (ImportToken(6), Ordinary, Registered, vec![RecoveryCodes], false),
         (ImportToken(7), Ordinary, NeverHad, vec![InsideAccess], false),
         (ImportToken(7), Ordinary, NeverHad, vec![Password], true),
