@@ -123,7 +123,7 @@ pub(super) async fn clear_objection(
 ) -> Result<Response, PageError> {
     if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
         user_methods::clear_objection(&context.app.ports, &context.staff.actor(), &name).await?;
-        let message = "The report is cleared. Nothing is locked or suspended any more.";
+        let message = "The report is cleared.";
         return render_user(context, form, PageNotice::Success(message.to_owned())).await;
     }
     find_user(context, CsrfCheckedForm(form)).await

@@ -72,7 +72,8 @@ impl RealmConfig {
             policy.scope.iter().any(|entry| entry.connection == id)
                 || uses_connection(&policy.helpdesk.groups)
                 || uses_connection(&policy.helpdesk.denied)
-                || uses_connection(&policy.safeguards.protected_groups)|| uses_connection(&policy.safeguards.deputies)
+                || uses_connection(&policy.safeguards.protected_groups)
+            || uses_connection(&policy.safeguards.deputies)
                 || policy.methods.iter().flat_map(|list| &list.privileged).any(|entry| uses_connection(&entry.groups))
                 || policy.workflows.iter().flat_map(|workflow| &workflow.activities).any(|activity| {
                     matches!(activity, Activity::AuthenticationMethods(methods)

@@ -142,7 +142,7 @@ named! {
         CodesVoided = "codes_voided",
         /// The name of the manager or deputy who got a passcode for the user. It selects another text.
         Voucher = "voucher",
-        /// The masked contact that personnel has recorded, or nothing after its removal. It selects another text.
+        /// The contact that personnel has recorded; nothing after its removal, and for the former one. It selects another text.
         Contact = "contact",
     }
 }
