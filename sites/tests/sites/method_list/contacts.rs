@@ -162,7 +162,14 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
 
 #[tokio::test]
 async fn a_contact_stops_serving_once_its_user_is_privileged_or_past_the_deadline() {
-    let changes: [fn(&World); 2] = [
+    let changes: [fn(&World); 3] = [
+        |world| {
+            let finance = crate::sign_in::second_factor::group("Finance");
+            world.directory.edit("alice", |user| user.groups.push(finance.group.clone()));
+            edit_policy(world, |policy| {
+                policy.methods.as_mut().unwrap().privileged.as_mut().unwrap().groups.push(finance)
+            });
+        },
         |world| world.directory.edit("alice", |user| user.is_protected = true),
         |world| {
             let yesterday =
