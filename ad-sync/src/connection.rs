@@ -16,6 +16,7 @@ pub(crate) mod filter;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 pub(crate) mod guard;
+mod pages;
 mod paging;
 mod root_dse;
 mod scan;
@@ -301,39 +302,6 @@ impl LdapConnection {
             return Err(LdapRequestError::Refused(result));
         }
         Ok(entries)
-    }
-
-    /// One page of the entries below `base`: at most `size`, from the place where the last page ended.
-    pub(crate) async fn search_page(
-        &self,
-        base: &str,
-        filter: &str,
-        attributes: &[&str],
-        size: i32,
-        cookie: Vec<u8>,
-    ) -> Result<SearchPage, LdapRequestError> {
-        let mut ldap = self.ldap.clone();
-        ldap.with_controls(RawControl { crit: true, ..PagedResults { size, cookie }.into() });
-        let response =
-            collect_entries(&mut ldap, &self.schema, base, Scope::Subtree, filter, attributes, size);
-        let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, response).await else {
-            return Err(LdapRequestError::NotDone);
-        };
-        if [SIZE_LIMIT_EXCEEDED, ADMIN_LIMIT_EXCEEDED].contains(&result.rc) {
-            return Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit));
-        }
-        if result.rc != 0 {
-            return Err(LdapRequestError::Refused(result));
-        }
-        let control = result.ctrls.into_iter().map(|Control(_, control)| control);
-        let control_value =
-            control.filter(|control| control.ctype == PAGED_RESULTS_OID).find_map(|control| control.val);
-        let cookie = control_value
-            .as_deref()
-            .and_then(paging::parse_cookie)
-            .ok_or(LdapRequestError::NotDone)?
-            .to_vec();
-        Ok(SearchPage { entries, cookie })
     }
 
     /// Modifies one object in one atomic step.

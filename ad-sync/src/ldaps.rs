@@ -35,6 +35,7 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
+use passquorum_domain::ports::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use passquorum_domain::ports::{
     ControllerCheck, Directory, DirectoryError, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
     PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter, UserLookup, UserPages,
@@ -349,6 +350,17 @@ impl Directory for LdapsDirectory {
                 self.dialect.missing_rights(&lease.connection, users).await
             })
             .await
+    }
+
+    async fn read_takeovers(&self, query: &TakeoverQuery) -> Result<Option<Takeovers>, DirectoryError> {
+        self.report_takeovers(query).await
+    }
+
+    async fn read_pending_resets(
+        &self,
+        users: &[ObjectGuid],
+    ) -> Result<Option<PendingResets>, DirectoryError> {
+        self.report_pending_resets(users).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {

@@ -15,6 +15,7 @@ mod context;
 mod dashboard;
 pub mod designer;
 pub mod directory;
+mod directory_rights;
 mod factors;
 pub mod form;
 pub(crate) mod fuzzing;
@@ -148,6 +149,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post(users::PAGE_PATH, || routing::post(users::find_user))
         .require_permission(Permission::ViewSettings)
         .harmless(),
+    StaffRoute::get(directory_rights::PAGE_PATH, || routing::get(directory_rights::show_rights))
+        .require_permission(Permission::ViewSettings),
     StaffRoute::get(contacts::PAGE_PATH, || routing::get(contacts::show_form))
         .require_permission(Permission::Administer),
     StaffRoute::post(contacts::PAGE_PATH, || routing::post(contacts::submit_form))

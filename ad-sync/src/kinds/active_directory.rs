@@ -6,11 +6,13 @@ pub(super) mod groups;
 mod lockouts;
 pub(super) mod password;
 mod password_rules;
+pub(crate) mod pending_resets;
 pub(super) mod rights;
 mod schema_ids;
 pub(crate) mod security;
 pub(super) mod self_rights;
 pub(super) mod state;
+pub(crate) mod takeover;
 pub(super) mod test_objects;
 
 use crate::connection::schema::LdapSchema;

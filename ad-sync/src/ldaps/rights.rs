@@ -1,10 +1,13 @@
-//! Checks the rights of the access account at the first server that takes changes.
+//! Checks rights at the first server that takes changes: those of the access account, and what others can do and have done.
 
 use super::LdapsDirectory;
 use crate::connection::{LdapConnection, MAX_PAGE_SIZE};
-use crate::error::LdapRequestError;
+use crate::error::{LdapRequestError, from_request_error};
+use crate::kinds::active_directory::{pending_resets, takeover};
 use crate::pool::ControllerPreference;
 use crate::users::dialect::{ResponseOrigin, RightsCheckParams};
+use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::ports::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RightsQuery, RightsReport};
 use std::time::Duration;
 use tokio::sync::Mutex;
@@ -50,7 +53,15 @@ impl LdapsDirectory {
         }
         // The list may stay unfinished.
         connection.reserve();
-        match timeout(LIST_TIMEOUT, self.page_through_users(connection)).await {
+        let list = connection.for_each_page(
+            self.base.as_str(),
+            connection.schema().users(),
+            &["1.1"],
+            MAX_PAGE_SIZE,
+            None,
+            drop,
+        );
+        match timeout(LIST_TIMEOUT, list).await {
             Ok(Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit))) => Some(
                 "the server's size limit (olcLimits, nsSizeLimit) stops lists of users, reports and daily tasks; \
                  the script of passquorum directory delegate lifts it"
@@ -60,17 +71,37 @@ impl LdapsDirectory {
         }
     }
 
-    async fn page_through_users(&self, connection: &LdapConnection) -> Result<(), LdapRequestError> {
-        let users = connection.schema().users();
-        let mut cookie = Vec::new();
-        loop {
-            cookie = connection
-                .search_page(self.base.as_str(), users, &["1.1"], MAX_PAGE_SIZE, cookie)
-                .await?
-                .cookie;
-            if cookie.is_empty() {
-                return Ok(());
-            }
+    pub(super) async fn report_takeovers(
+        &self,
+        query: &TakeoverQuery,
+    ) -> Result<Option<Takeovers>, DirectoryError> {
+        let Some((connection, dc)) = self.lease_for_long_read().await? else { return Ok(None) };
+        takeover::read(&connection, &self.base, query)
+            .await
+            .map(Some)
+            .map_err(|error| from_request_error(&dc, "read rights", error))
+    }
+
+    pub(super) async fn report_pending_resets(
+        &self,
+        users: &[ObjectGuid],
+    ) -> Result<Option<PendingResets>, DirectoryError> {
+        let Some((connection, dc)) = self.lease_for_long_read().await? else { return Ok(None) };
+        pending_resets::read(&connection, users)
+            .await
+            .map_err(|error| from_request_error(&dc, "read attributes", error))
+    }
+
+    /// A connection without a deadline and the name of its controller, if the directory is a Windows domain.
+    async fn lease_for_long_read(&self) -> Result<Option<(LdapConnection, String)>, DirectoryError> {
+        if !self.dialect.schema().kind.is_windows_domain() {
+            return Ok(None);
         }
+        self.pool
+            .run("read rights", ControllerPreference::First, |lease| async move {
+                Ok((lease.connection.with_deadline(None), lease.dc().to_owned()))
+            })
+            .await
+            .map(Some)
     }
 }

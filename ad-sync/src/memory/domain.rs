@@ -9,6 +9,7 @@ use passquorum_domain::directory::{
     PersonQuery, UserRecord, implicit_upn,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::takeover::{AccountClass, TakeoverGrant};
 use passquorum_domain::ports::{
     DirectoryError, DirectoryErrorKind, ListedUser, ObjectKind, ProfileFilter, UserFilter, UserLookup,
     UserPages,
@@ -36,6 +37,10 @@ pub struct MemoryDomain<P = String> {
     pub min_password_age: Option<Span>,
     /// Reported, but not enforced.
     pub pso_lockouts: Vec<LockoutPolicy>,
+    /// Reported for every user, but not enforced.
+    pub takeovers: Option<(Vec<AccountClass>, Vec<TakeoverGrant>)>,
+    /// Reported as they are set.
+    pub resets: Option<BTreeMap<ObjectGuid, Timestamp>>,
 }
 
 impl<P: StoredPassword> MemoryDomain<P> {
@@ -53,6 +58,8 @@ impl<P: StoredPassword> MemoryDomain<P> {
             foreign_members: ForeignMembers::default(),
             min_password_age: None,
             pso_lockouts: Vec::new(),
+            takeovers: None,
+            resets: None,
         }
     }
 

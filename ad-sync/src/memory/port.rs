@@ -13,6 +13,7 @@ use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState, LogonState};
+use passquorum_domain::ports::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use passquorum_domain::ports::{
     Directory, DirectoryError, DirectoryErrorKind, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
     ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
@@ -300,6 +301,31 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
             };
             (user.edit_logon_state)(&mut state);
             Ok(state)
+        })
+        .await
+    }
+
+    async fn read_takeovers(&self, query: &TakeoverQuery) -> Result<Option<Takeovers>, DirectoryError> {
+        let users = Vec::from_iter(query.users.iter().copied());
+        self.read("read rights", ReadKind::Plain, move |domain, _| {
+            Ok(domain.takeovers.clone().map(|(classes, grants)| Takeovers {
+                classes,
+                grants: vec![(users, grants)],
+                ..Takeovers::default()
+            }))
+        })
+        .await
+    }
+
+    async fn read_pending_resets(
+        &self,
+        users: &[ObjectGuid],
+    ) -> Result<Option<PendingResets>, DirectoryError> {
+        let users = users.to_vec();
+        self.read("read attributes", ReadKind::Plain, move |domain, now| {
+            let mut resets = domain.resets.clone();
+            resets.iter_mut().for_each(|resets| resets.retain(|user, _| users.contains(user)));
+            Ok(resets.map(|reset_at| PendingResets { now, reset_at }))
         })
         .await
     }

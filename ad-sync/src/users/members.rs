@@ -16,8 +16,6 @@ pub(super) fn user_attributes(connection: &LdapConnection) -> &'static [&'static
 
 /// An access account may be able to read only one of `memberOf` and `member`, so both count.
 const MEMBER_OF_ATTR: &str = "memberOf";
-/// A broken controller could send pages endlessly.
-const MAX_GROUP_PAGES: usize = 2000;
 
 /// Equal for all spellings of a DN, and a small part of its size.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -69,19 +67,12 @@ impl<'a> GroupTree<'a> {
         let schema = connection.schema();
         let attributes: &[&str] =
             if schema.is_microsoft() { &["objectSid", MEMBER_OF_ATTR] } else { &["1.1"] };
-        let mut cookie = Vec::new();
-        for _ in 0..MAX_GROUP_PAGES {
-            let page = connection
-                .search_page(connection.domain(), schema.groups.0, attributes, MAX_PAGE_SIZE, cookie)
-                .await?;
-            page.entries.iter().for_each(|group| tree.add(group));
-            if page.cookie.is_empty() {
-                return Ok(tree);
-            }
-            connection.reserve();
-            cookie = page.cookie;
-        }
-        Err(LdapRequestError::NotDone)
+        connection
+            .for_each_page(connection.domain(), schema.groups.0, attributes, MAX_PAGE_SIZE, None, |group| {
+                tree.add(&group)
+            })
+            .await?;
+        Ok(tree)
     }
 
     fn add(&mut self, group: &LdapEntry) {

@@ -5,9 +5,11 @@
 //! The access account needs the right to read that property of users. Without it, or when the attribute's number is not
 //! known, there is no version. That is not an error.
 
+use super::time::from_file_time;
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use ldap3::Scope;
+use passquorum_domain::types::time::Timestamp;
 use tokio::sync::OnceCell;
 
 pub(crate) const METADATA_ATTR: &str = "replPropertyMetaData";
@@ -32,8 +34,15 @@ const MAX_LAST_ARC: u32 = 0x3FFF;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct AttributeNumber(u32);
 
+impl AttributeNumber {
+    /// Of an attribute below 1.2.840.113556.1.4.
+    pub(crate) const fn microsoft(last_arc: u32) -> Self {
+        Self(9 << 16 | last_arc)
+    }
+}
+
 /// 1.2.840.113556.1.4.1696, of the base schema.
-pub(crate) const LAST_LOGON_TIMESTAMP: AttributeNumber = AttributeNumber(9 << 16 | 1696);
+pub(crate) const LAST_LOGON_TIMESTAMP: AttributeNumber = AttributeNumber::microsoft(1696);
 
 /// The numbers of some attributes, read from the schema once.
 #[derive(Debug, Default)]
@@ -140,18 +149,28 @@ pub(crate) fn attribute_version(entry: &LdapEntry, number: Option<AttributeNumbe
     parse_version(values.first()?, number?)
 }
 
-fn parse_version(vector: &[u8], AttributeNumber(number): AttributeNumber) -> Option<u32> {
-    let word = |bytes: &[u8], offset: usize| {
-        bytes.get(offset..offset + 4).and_then(|word| word.try_into().ok()).map(u32::from_le_bytes)
-    };
-    let form = word(vector, 0)?;
+/// When an attribute was last written, to the second.
+pub(crate) fn write_time(entry: &LdapEntry, number: AttributeNumber) -> Option<Timestamp> {
+    let seconds = i64::from_le_bytes(
+        *find_stamp(entry.values(METADATA_ATTR).first()?, number)??.get(8..)?.first_chunk()?,
+    );
+    from_file_time(seconds.checked_mul(10_000_000)?)
+}
+
+fn parse_version(vector: &[u8], number: AttributeNumber) -> Option<u32> {
+    find_stamp(vector, number)?.map_or(Some(0), |stamp| word(stamp, 4))
+}
+
+fn word(bytes: &[u8], offset: usize) -> Option<u32> {
+    bytes.get(offset..)?.first_chunk().copied().map(u32::from_le_bytes)
+}
+
+/// None if the vector is damaged.
+fn find_stamp(vector: &[u8], AttributeNumber(number): AttributeNumber) -> Option<Option<&[u8; STAMP_LEN]>> {
     let count = usize::try_from(word(vector, 8)?).ok()?;
     let stamps = vector.get(HEADER_LEN..)?;
-    if form != 1 || count.checked_mul(STAMP_LEN) != Some(stamps.len()) {
-        return None;
-    }
-    let found = stamps.as_chunks::<STAMP_LEN>().0.iter().find(|stamp| word(*stamp, 0) == Some(number));
-    found.map_or(Some(0), |stamp| word(stamp, 4))
+    let is_whole = word(vector, 0)? == 1 && count.checked_mul(STAMP_LEN) == Some(stamps.len());
+    is_whole.then(|| stamps.as_chunks::<STAMP_LEN>().0.iter().find(|stamp| word(*stamp, 0) == Some(number)))
 }
 
 #[cfg(test)]

@@ -24,6 +24,7 @@ mod rights;
 mod samba;
 mod samba_faults;
 mod standard;
+mod takeovers;
 mod two_controllers;
 mod two_writers;
 mod unix_accounts;

@@ -20,6 +20,7 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
+use passquorum_domain::ports::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use passquorum_domain::ports::{
     ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck, Directory,
     DirectoryError, DirectoryProvider, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
@@ -413,6 +414,17 @@ impl Directory for InstrumentedDirectory {
 
     async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights, DirectoryError> {
         self.measure("may-reset-password", self.inner.missing_rights(users)).await
+    }
+
+    async fn read_takeovers(&self, query: &TakeoverQuery) -> Result<Option<Takeovers>, DirectoryError> {
+        self.measure("read-access-lists", self.inner.read_takeovers(query)).await
+    }
+
+    async fn read_pending_resets(
+        &self,
+        users: &[ObjectGuid],
+    ) -> Result<Option<PendingResets>, DirectoryError> {
+        self.measure("read-pending-resets", self.inner.read_pending_resets(users)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {

@@ -26,6 +26,7 @@ mod rights;
 mod role_change;
 mod selftest;
 mod services;
+pub mod takeover;
 mod upgrades;
 mod user_list;
 mod vault;

@@ -20,6 +20,7 @@ pub mod contact;
 pub mod controllers;
 pub mod daily_task;
 mod declaration;
+pub mod directory_check;
 pub mod drill;
 mod email_schedule;
 pub mod id_owner;
@@ -209,6 +210,8 @@ tables! {
         exchanges: Exchange(user: KeyedHash, id: ExchangeId) => Exchange,
             cell!(Exchange), [When(|exchange, at| at >= exchange.until)], Keep;
         controllers: Controllers(connection: ConnectionId) => controllers::DomainStatus, cell!(Controllers), [], Keep;
+        directory_checks: DirectoryCheck(connection: ConnectionId) => directory_check::DirectoryCheck,
+            cell!(DirectoryCheck), [], Void;
         /// When each computer was revoked.
         revoked_computers: RevokedComputer(computer: ObjectGuid) => Timestamp, cell!(RevokedComputer), [], Keep;
         /// The realm's key of each challenge that was answered.

@@ -1,6 +1,7 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 pub mod discovery_cache;
+pub mod rights_audit;
 pub mod script_runs;
 pub mod search_index;
 pub mod server_health;
@@ -43,6 +44,7 @@ pub struct AppInner {
     pub radius_health: ServerHealth,
     pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
+    pub rights_audits: rights_audit::RightsAudits,
     pub(crate) visitor_addresses: VisitorAddresses,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
@@ -74,6 +76,7 @@ impl App {
             discoveries,
             provider_tokens: AccessTokenCache::default(),
             day_counter: Arc::default(),
+            rights_audits: Default::default(),
             visitor_addresses: VisitorAddresses::default(),
             script_runs,
             radius_health,

@@ -1,6 +1,7 @@
 //! Changes to the configuration, the checks before them, and their history.
 
 pub mod attack_paths;
+mod availability;
 pub mod backup_key;
 pub mod bundles;
 pub mod connected_systems;

@@ -19,6 +19,7 @@ mod reports;
 mod statistics;
 mod token_creators;
 
+use crate::directory_check;
 pub use leaver_list::{LeaverList, ListedLeaver, confirm_leavers, list_leavers};
 pub use overview::{PolicyView, RunView, TaskOverview, request_run};
 use passquorum_factors::oauth::AccessTokenCache;
@@ -270,6 +271,9 @@ impl LeaderRun<'_> {
         absences::forget_if_off(&self.tasks.ports).await?;
         if let Err(error) = token_creators::mark_tokens(&self.tasks.ports).await {
             tracing::warn!(failure = %error, "cannot check the creators of API tokens; the next count tries again");
+        }
+        if let Err(error) = Box::pin(directory_check::run_daily(&self.tasks.ports)).await {
+            tracing::warn!(failure = %error, "cannot look for resets in the directory; the next count tries again");
         }
         let counts = TaskCount { people: statistics.users, ..TaskCount::default() };
         let statistics = Some(JsonDocument(statistics));

@@ -18,6 +18,7 @@ pub mod connected_systems;
 pub mod contact_import;
 pub mod contacts;
 pub mod daily_tasks;
+pub mod directory_check;
 pub mod error;
 pub mod first_password;
 pub mod hashing;

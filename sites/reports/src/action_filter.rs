@@ -1,5 +1,7 @@
 //! The actions that a reader can select in a report.
 
+use passquorum_domain::ports::history::HistoryEntry;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActionFilter {
     /// Its name in URLs, the API and the command line.
@@ -9,8 +11,11 @@ pub struct ActionFilter {
 }
 
 impl ActionFilter {
-    pub(crate) const RESET: Self =
-        Self { name: "reset", label: "Password resets", events: &["password.reset"] };
+    pub(crate) const RESET: Self = Self {
+        name: "reset",
+        label: "Password resets",
+        events: &["password.reset", HistoryEntry::RESET_ELSEWHERE],
+    };
     pub(crate) const REGISTRATION: Self = Self {
         name: "registration",
         label: "Registrations",

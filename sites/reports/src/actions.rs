@@ -63,7 +63,12 @@ pub(crate) async fn summarize_resets(
         ControlFlow::Continue(())
     };
     scan_all(history, &users.history_filter(&CALL_EVENTS), visit).await?;
-    let ResetCount { alone, with_helpdesk, vouched } = count;
+    let ResetCount { alone, with_helpdesk, vouched, elsewhere } = count;
+    let elsewhere = if elsewhere > 0 {
+        format!(", of which at least {elsewhere} in the directory")
+    } else {
+        String::new()
+    };
     let vouched = if vouched > 0 { format!(" {vouched} with a voucher,") } else { String::new() };
     let causes = CauseCount::rank([causes].iter())
         .into_iter()
@@ -73,7 +78,7 @@ pub(crate) async fn summarize_resets(
         .map(|list| format!(" Causes of the helpdesk's resets, unlocks and codes: {list}."))
         .unwrap_or_default();
     Ok(format!(
-        "Successful resets: {alone} by users alone,{vouched} {with_helpdesk} with the helpdesk.{causes}"
+        "Successful resets: {alone} by users alone,{vouched} {with_helpdesk} with the helpdesk{elsewhere}.{causes}"
     ))
 }
 
@@ -149,6 +154,7 @@ fn actor_cell(users: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
         Actor::Anonymous if entry.is_by_setup() => ReportCell::labelled("A visitor", "The set-up"),
         Actor::Anonymous => ReportCell::text("A visitor"),
         Actor::Helpdesk(staff) | Actor::Administrator(staff) => users.name_cell(*staff),
+        Actor::Realm if entry.event == HistoryEntry::RESET_ELSEWHERE => ReportCell::text("Unknown"),
         Actor::Realm => ReportCell::text("The service"),
         Actor::LocalOperator(node) => ReportCell::Text(format!("Command line on node {node}")),
         Actor::ApiToken(id) => ReportCell::Text(format!("API token {id}")),

@@ -11,7 +11,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 const PAGE_SIZE: usize = 5_000;
-const COUNTED_EVENTS: [&str; 9] = [
+const COUNTED_EVENTS: [&str; 10] = [
+    HistoryEntry::RESET_ELSEWHERE,
     "passcode.assign",
     "caller.grant",
     "password.reset",
@@ -23,9 +24,15 @@ const COUNTED_EVENTS: [&str; 9] = [
     "mail.send",
 ];
 
-/// The events that can have a [`CallCause`].
-pub(crate) const CALL_EVENTS: [&str; 5] =
-    ["password.reset", "account.unlock", "attempt.unlock", "passcode.assign", "caller.grant"];
+/// The resets, and the events that can have a [`CallCause`].
+pub(crate) const CALL_EVENTS: [&str; 6] = [
+    HistoryEntry::RESET_ELSEWHERE,
+    "password.reset",
+    "account.unlock",
+    "attempt.unlock",
+    "passcode.assign",
+    "caller.grant",
+];
 
 /// The helpdesk's resets, unlocks and passcodes, in the order of [`CallCause::ALL`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -63,10 +70,16 @@ pub struct ResetCount {
     pub with_helpdesk: u64,
     /// With the passcode of a manager or deputy.
     pub vouched: u64,
+    /// Those of the helpdesk's that were found in the directory.
+    pub elsewhere: u64,
 }
 
 impl ResetCount {
     pub(crate) fn add(&mut self, entry: &HistoryEntry) {
+        if entry.event == HistoryEntry::RESET_ELSEWHERE {
+            self.with_helpdesk += 1;
+            self.elsewhere += 1;
+        }
         let has_proof = |proof| entry.text.ends_with(proof);
         if entry.event != "password.reset" || entry.outcome != Success || has_proof(HistoryEntry::LINK_PROOF)
         {
@@ -99,7 +112,7 @@ impl DayCount {
     fn add(&mut self, entry: &HistoryEntry) {
         self.causes.add(entry);
         match (entry.event.as_str(), entry.outcome) {
-            ("password.reset" | "password.change", Success) => {
+            ("password.reset" | "password.change" | HistoryEntry::RESET_ELSEWHERE, Success) => {
                 self.passwords += 1;
                 self.resets.add(entry);
             }

@@ -55,6 +55,8 @@ struct DashboardStats {
     backups: backups::BackupOverview,
     users: Option<UserStats>,
     usage: Result<UsageStats, HistoryError>,
+    /// Whether operators can make resets that the realm does not count.
+    misses_resets: bool,
 }
 
 struct UserStats {
@@ -91,6 +93,10 @@ impl UsageStats {
 
     fn vouched_count(&self) -> u64 {
         self.days.values().map(|day| day.resets.vouched).sum()
+    }
+
+    fn elsewhere_count(&self) -> u64 {
+        self.days.values().map(|day| day.resets.elsewhere).sum()
     }
 
     fn largest_cause(&self) -> Option<LargestCause> {
@@ -137,6 +143,7 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
             backups: backups::build_overview(&state, page.texts()),
             users: state.statistics().map(|statistics| user_stats(config, statistics)),
             usage,
+            misses_resets: advice::operator_reach(&state, config) > 0,
         });
     }
     let objectors = if context.rights.allows(Permission::ViewAudit, None) {

@@ -32,6 +32,7 @@ const HELP_PAGES: &[(&str, &[&str])] = &[
     ("connected-systems", &["/admin/passwords/systems"]),
     ("contacts", &["/admin/contacts"]),
     ("daily-tasks", &["/admin/tasks"]),
+    ("directory-rights", &["/admin/directory-rights"]),
     ("factors", &["/admin/factors"]),
     ("languages", &["/admin/languages", "/admin/looks"]),
     ("mail", &["/admin/mail"]),

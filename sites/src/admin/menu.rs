@@ -2,8 +2,8 @@
 
 use super::factors::{self, passcode};
 use super::{
-    BRANDING_PATH, approvals, breach, cluster, contacts, languages, passwords, personal_data, reports, roles,
-    safeguards, tokens, users,
+    BRANDING_PATH, approvals, breach, cluster, contacts, directory_rights, languages, passwords,
+    personal_data, reports, roles, safeguards, tokens, users,
 };
 use crate::view::navigation::{Icon, MenuSection};
 
@@ -26,6 +26,7 @@ pub(super) const SECTIONS: &[MenuSection] = &[
         pages: &[
             ("/admin/policies", "Policies"),
             (safeguards::PAGE_PATH, "Safeguards"),
+            (directory_rights::PAGE_PATH, "Who else can reset"),
             (passwords::PAGE_PATH, "Passwords"),
             (factors::PAGE_PATH, "Strong methods"),
             ("/admin/scripts", "Scripts"),

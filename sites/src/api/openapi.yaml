@@ -2193,6 +2193,20 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/directory-rights:
+    get:
+      operationId: directoryRights
+      tags: [tasks]
+      summary: Who else can take served accounts over in their directories. It reads them now; after 30 seconds it gives this node's last result.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The holders of such rights., content: {application/json: {schema: {$ref: '#/components/schemas/DirectoryRights'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/tasks:
     get:
       operationId: dailyTasks
@@ -2941,7 +2955,7 @@ components:
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded, Contact]}
+          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded, Contact, ResetElsewhere]}
     BackupSchedule:
       type: object
       additionalProperties: false
@@ -5146,6 +5160,35 @@ components:
         work_address: {type: [string, 'null'], description: 'The user''s `mail` or `userPrincipalName`.'}
         employee_number: {type: [string, 'null'], description: 'The user''s `employeeID` or `employeeNumber`. Leading zeros do not matter.'}
         contact: {type: string, description: 'A private email address or phone number. An empty one removes the user''s contact.'}
+    DirectoryRights:
+      type: object
+      additionalProperties: false
+      required: [checked_at, holders, usual_holders, operator_reach, unknown]
+      properties:
+        checked_at: {type: [integer, 'null'], minimum: 0, description: 'In milliseconds since 1970. Null while the first check is under way; nothing is known then.'}
+        holders: {type: array, items: {$ref: '#/components/schemas/RightHolder'}}
+        usual_holders: {type: array, items: {type: string}, description: 'SYSTEM, built-in groups, the service account, and users on their own accounts.'}
+        operator_reach: {type: object, additionalProperties: {type: integer, minimum: 0}, description: 'By the id of a policy, how many of its users an operator can take over.'}
+        unknown: {type: array, items: {type: string}, description: 'What could not be read, in whole sentences.'}
+    RightHolder:
+      type: object
+      additionalProperties: false
+      required: [name, rights, ou, on_each_user, users, everybody, accounts, operators, remedy]
+      properties:
+        name: {type: string, description: 'The DN of a group or account, or else its name or SID.'}
+        rights:
+          type: array
+          items:
+            oneOf:
+              - {type: string, x-extensible-enum: [full-control, reset-password, modify-permissions, modify-owner, owner]}
+              - {type: object, additionalProperties: false, required: [write], properties: {write: {type: string, description: An attribute.}}}
+        ou: {type: string}
+        on_each_user: {type: boolean, description: 'The rights are granted on single users in that OU, and not on the OU.'}
+        users: {type: integer, minimum: 0, description: The served users on whom they work.}
+        everybody: {type: boolean, description: Every account of the domain is a member.}
+        accounts: {type: array, items: {type: string}, description: The members whom nothing denies them.}
+        operators: {type: array, items: {type: string}}
+        remedy: {type: string}
     ContactImportReport:
       type: object
       additionalProperties: false

@@ -1,18 +1,22 @@
-//! Checks whether the service account of a domain connection has the necessary rights. It changes nothing.
+//! Checks whether the service account of a domain connection has the necessary rights, and who else has them. It changes no directory.
 
 use super::ApiState;
 use super::config::no_realm;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
+use axum::Extension;
 use axum::Json;
 use axum::extract::State;
+use axum::response::{IntoResponse as _, Response};
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::{Consistency, RightsQuery, RightsReport};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::replacement::is_for_profiles;
 use passquorum_sites_engine::configuration::{directory_names, foreign_members, unproven_roles};
+use passquorum_sites_engine::directory_check;
 use passquorum_sites_engine::users::domain_lockouts;
 use serde::Deserialize;
 
@@ -57,6 +61,11 @@ pub(super) async fn check_rights(
         }
     }
     report.map(Json).ok_or_else(|| ApiError::bad_input("path", "this connection has no service account"))
+}
+
+/// `GET /api/v1/directory-rights`.
+pub(super) async fn audit_rights(Extension(app): Extension<App>) -> Result<Response, ApiError> {
+    Ok(Json(&*directory_check::audit_rights(&app).await?).into_response())
 }
 
 fn build_query(

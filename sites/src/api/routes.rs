@@ -261,6 +261,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/computers/revocation", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(offline::set_revoked)
     }),
+    route(Method::GET, "/api/v1/directory-rights", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(rights::audit_rights)
+    }),
     route(Method::GET, "/api/v1/tasks", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(tasks::list_tasks)),
     route(Method::GET, "/api/v1/tasks/leavers", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(tasks::list_leavers)

@@ -90,6 +90,8 @@ impl Browser {
             headers: parts.headers,
             html: String::from_utf8(bytes.to_vec()).unwrap(),
         };
+        #[cfg(test)]
+        crate::logon::check_page(uri.path(), &page);
         if let Some(csrf) = page.hidden("csrf") {
             self.csrf = csrf;
             self.step = page.hidden("step").unwrap_or_default();

@@ -6,6 +6,7 @@ mod accounts;
 mod adoption;
 mod changes;
 mod defaults;
+mod directory_rights;
 mod grants;
 mod missing_groups;
 mod operators;

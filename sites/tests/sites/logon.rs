@@ -2,13 +2,14 @@
 
 use crate::browser::*;
 use crate::fakes::*;
-use crate::helpdesk_tasks::by_method::edit_policy;
+use crate::helpdesk_tasks::by_method::{add_app, edit_policy, next_code, take_methods};
 use crate::perimeter::Wire;
 use axum::Router;
 use axum::body::Body;
 use http::StatusCode;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::ids::WorkflowId;
+use std::collections::BTreeSet;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
@@ -18,6 +19,14 @@ fn addresses(html: &str) -> Vec<&str> {
         html.split(attribute).skip(1).filter_map(|rest| rest.split_once('"').map(|(address, _)| address))
     };
     ["href=\"", "action=\"", "src=\""].into_iter().flat_map(of).collect()
+}
+
+/// The tests' browser calls this for every page.
+pub(crate) fn check_page(path: &str, page: &Page) {
+    let entry_point = ["/logon/", "/logon-old/"].into_iter().find(|start| path.starts_with(start));
+    if let Some(entry_point) = entry_point.filter(|_| page.html.contains("<body")) {
+        stays_inside(page, entry_point);
+    }
 }
 
 fn stays_inside(page: &Page, entry_point: &str) {
@@ -35,27 +44,20 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, entry_point
     let mut browser = Browser::new(router);
     let page = browser.get(entrance).await;
     assert_eq!(page.status, StatusCode::OK);
-    stays_inside(&page, entry_point);
     let start = format!("{entry_point}start/forgot-password");
     let step = format!("{entry_point}step");
     assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
-    stays_inside(&browser.get(&start).await, entry_point);
-    let page = browser.post(&start, &[("name", "not a name!\"\"")]).await;
-    stays_inside(&page, entry_point);
-    let page = browser.post(&start, &[("name", "alice")]).await;
-    stays_inside(&page, entry_point);
-    let page = browser.post(&step, &[("answer-0", "wrong"), ("answer-1", "wrong")]).await;
-    stays_inside(&page, entry_point);
+    browser.get(&start).await;
+    browser.post(&start, &[("name", "not a name!\"\"")]).await;
+    browser.post(&start, &[("name", "alice")]).await;
+    browser.post(&step, &[("answer-0", "wrong"), ("answer-1", "wrong")]).await;
     let page = browser.post(&step, &ANSWERS).await;
     assert_eq!(page.heading(), "Choose a new password");
-    stays_inside(&page, entry_point);
     let page = browser.post(&step, &NEW).await;
     assert_eq!(page.heading(), "Your password has been changed");
-    stays_inside(&page, entry_point);
     // The same holds for an error page.
     let page = browser.get(&format!("{entry_point}nothing")).await;
     assert_eq!(page.status, StatusCode::NOT_FOUND);
-    stays_inside(&page, entry_point);
 }
 
 #[tokio::test]
@@ -116,8 +118,50 @@ async fn the_logon_screen_takes_a_temporary_access_code() {
         browser.get(&start).await;
         let page = browser.post(&start, &[("name", "alice")]).await;
         assert!(page.html.contains("name=\"passcode\""), "{}", page.html);
-        stays_inside(&page, entry_point);
     }
+}
+
+/// Follows every link and presses every button, with right and with wrong input, as a new user and as one with an app.
+#[tokio::test]
+async fn no_page_of_any_task_leads_out() {
+    let world = World::new();
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    take_methods(&world, 1);
+    let key = add_app(&world, "alice").await;
+    let (state, mut headings) = (world.consensus.state(), BTreeSet::new());
+    let first_page = Browser::new(world.node("n1")).get("/logon/").await;
+    let tasks =
+        Vec::from_iter(addresses(&first_page.html).into_iter().filter(|link| link.contains("/start/")));
+    let starts =
+        tasks.iter().flat_map(|task| ["alice", "bob"].map(|name| (*task, name, Vec::<String>::new())));
+    let (mut pending, mut seen) = (Vec::from_iter(starts), BTreeSet::new());
+    while let Some((task, name, buttons)) = pending.pop() {
+        world.consensus.set_state(state.clone());
+        let mut browser = Browser::new(world.node("n1"));
+        browser.get(task).await;
+        let mut page = browser.post(task, &[("name", name)]).await;
+        for button in &buttons {
+            let (password, code) = (world.directory.user(name).password, next_code(&world, &key));
+            let right =
+                [&ANSWERS[..], &NEW, &[("password", &password), ("code", &code), (button, "on")]].concat();
+            let fields =
+                right.into_iter().filter(|(field, _)| page.html.contains(&format!("name=\"{field}\"")));
+            page = browser.post("/logon/step", &Vec::from_iter(fields)).await;
+        }
+        headings.insert(page.heading().to_owned());
+        let tags = page.html.split("<button").skip(1).filter_map(|rest| rest.split('>').next());
+        let named = tags.filter_map(|tag| tag.split("name=\"").nth(1)?.split('"').next());
+        for button in named.chain([""]).filter(|_| page.hidden("step").is_some()) {
+            if seen.insert((task, name, page.heading().to_owned(), button.to_owned())) {
+                pending.push((task, name, [&buttons[..], &[button.to_owned()]].concat()));
+            }
+        }
+        browser.post("/logon/step", &[]).await;
+        for link in addresses(&page.html).into_iter().filter(|link| link.starts_with("/logon/")) {
+            browser.get(link).await;
+        }
+    }
+    assert!(headings.len() >= 7 && headings.iter().any(|heading| heading.contains(" app")), "{headings:?}");
 }
 
 #[tokio::test]

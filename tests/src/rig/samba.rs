@@ -222,8 +222,45 @@ impl Samba {
     /// # Errors
     /// [`RigError::Failed`] with the script's output.
     pub async fn crowd(&self, count: usize) -> Result<(), RigError> {
-        let script = Script::new("crowd.py", self.script.dir(), Vec::new());
+        self.crowd_in_units(count, 0).await
+    }
+
+    /// The same, divided among this many OUs, each of which is delegated to a group of its own.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the script's output.
+    pub async fn crowd_in_units(&self, count: usize, units: usize) -> Result<(), RigError> {
+        let script = Script::new("crowd.py", self.script.dir(), vec![("RIG_UNITS", units.to_string())]);
         script.run(&count.to_string()).await
+    }
+
+    /// # Errors
+    /// [`RigError::Failed`] with the tool's output.
+    pub async fn sid(&self, account: &str) -> Result<String, RigError> {
+        let found =
+            self.run_on_database("ldbsearch", &[&format!("(sAMAccountName={account})"), "objectSid"]).await?;
+        Ok(Object::of(&found).value("objectSid").unwrap_or_default())
+    }
+
+    /// # Errors
+    /// [`RigError::Failed`] with the tool's output.
+    pub async fn add_access_entry(&self, object: &str, sddl: &str) -> Result<(), RigError> {
+        self.run_on_database(
+            "samba-tool",
+            &["dsacl", "set", &format!("--objectdn={object}"), &format!("--sddl={sddl}")],
+        )
+        .await
+        .map(drop)
+    }
+
+    async fn run_on_database(&self, tool: &str, arguments: &[&str]) -> Result<String, RigError> {
+        let (mut command, dir) = (Command::new(tool), self.dir().display());
+        command.args(arguments).args([
+            "-H",
+            &format!("{dir}/private/sam.ldb"),
+            &format!("--configfile={dir}/etc/smb.conf"),
+        ]);
+        super::command_line::run(command, tool, None).await
     }
 
     /// The processor time that its processes have taken so far.

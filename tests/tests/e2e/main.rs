@@ -25,6 +25,7 @@ mod controllers;
 mod demo;
 mod designer;
 mod directory_events;
+mod directory_rights;
 mod factors;
 mod first_password;
 mod helpdesk;

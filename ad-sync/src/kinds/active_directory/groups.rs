@@ -16,8 +16,8 @@ use std::collections::BTreeSet;
 /// The user's security groups, also nested and primary ones. It needs a right to read it, and a global catalog.
 const TOKEN_GROUPS: &str = "tokenGroups";
 /// The bit of `groupType` that a distribution group lacks.
-const SECURITY_ENABLED: i64 = 0x8000_0000;
-const MAX_FILTER_TERMS: usize = 50;
+pub(super) const SECURITY_ENABLED: i64 = 0x8000_0000;
+pub(super) const MAX_FILTER_TERMS: usize = 50;
 const MEMBERS_PER_RANGE: usize = 50_000;
 const MAX_MEMBERS: usize = 5_000_000;
 /// Administrator, krbtgt, Domain Admins, Domain Controllers, Schema Admins, Enterprise Admins, Read-only Domain Controllers, Key Admins
@@ -205,7 +205,7 @@ fn sid_with_rid(sid: &[u8], rid: u32) -> Vec<u8> {
 }
 
 /// The last part of a security identifier, which identifies the object in its domain.
-fn relative_id(sid: &[u8]) -> Option<u32> {
+pub(super) fn relative_id(sid: &[u8]) -> Option<u32> {
     sid.last_chunk().map(|rid| u32::from_le_bytes(*rid))
 }
 

@@ -110,7 +110,7 @@ pub(crate) async fn check(
     Ok(inspector.report)
 }
 
-fn parse_token(root: Option<&LdapEntry>) -> BTreeSet<Sid> {
+pub(super) fn parse_token(root: Option<&LdapEntry>) -> BTreeSet<Sid> {
     root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect()
 }
 

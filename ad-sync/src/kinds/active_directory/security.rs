@@ -36,6 +36,10 @@ pub(super) fn owner_sid(descriptor: &[u8]) -> Option<&[u8]> {
     sid.get(..8 + 4 * usize::from(*sid.get(1)?))
 }
 
+pub(super) fn blocks_inheritance(descriptor: &[u8]) -> bool {
+    u16_at(descriptor, 2).is_some_and(|control| control & DACL_PROTECTED != 0)
+}
+
 /// A descriptor that has only the discretionary list of this one, with another entry in front (MS-DTYP 2.4.5, 2.4.6).
 pub(crate) fn with_first_entry(descriptor: &[u8], entry: &[u8]) -> Option<Vec<u8>> {
     /// Revision 1, self-relative, with an inheriting list right behind these 20 bytes.
@@ -87,7 +91,10 @@ pub(crate) const WRITE_DAC: u32 = 0x4_0000;
 pub(super) const WRITE_OWNER: u32 = 0x8_0000;
 const GENERIC_ALL: u32 = 0x1000_0000;
 
+const CONTAINER_INHERIT: u8 = 0x02;
 const INHERIT_ONLY: u8 = 0x08;
+const INHERITED: u8 = 0x10;
+const DACL_PROTECTED: u16 = 0x1000;
 const DACL_PRESENT: u16 = 0x0004;
 
 /// A security identifier in its binary form.
@@ -106,15 +113,16 @@ pub(crate) enum AccessDecision {
     Conditional,
 }
 
-#[derive(Debug, PartialEq, Eq)]
-struct AclEntry {
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct AclEntry {
+    flags: u8,
     allows: bool,
     /// Whether the entry applies only under a condition.
     is_conditional: bool,
     mask: u32,
     /// The attribute, property set, extended right or class to which the entry applies.
     object: Option<Uuid>,
-    sid: Sid,
+    pub(super) sid: Sid,
 }
 
 impl SecurityDescriptor {
@@ -139,9 +147,30 @@ impl SecurityDescriptor {
         Some(Self(Some(entries)))
     }
 
+    /// Without a list, one entry gives `everyone` all rights.
+    pub(super) fn into_entries(self, everyone: Sid) -> Vec<AclEntry> {
+        self.0.unwrap_or_else(|| {
+            vec![AclEntry {
+                flags: 0,
+                allows: true,
+                is_conditional: false,
+                mask: GENERIC_ALL,
+                object: None,
+                sid: everyone,
+            }]
+        })
+    }
+
+    pub(super) fn of(entries: Vec<AclEntry>) -> Self {
+        Self(Some(entries))
+    }
+
     /// Those who are granted a right, but not the right to change this list. `None` without a list.
     pub(crate) fn ordinary_grantees(self) -> Option<BTreeSet<Sid>> {
-        let entries = self.0?.into_iter().filter(|entry| entry.allows && entry.mask & WRITE_DAC == 0);
+        let entries = self
+            .0?
+            .into_iter()
+            .filter(|entry| entry.allows && entry.applies() && entry.mask & WRITE_DAC == 0);
         Some(entries.map(|entry| entry.sid).collect())
     }
 
@@ -151,9 +180,7 @@ impl SecurityDescriptor {
     pub(crate) fn check_access(&self, token: &BTreeSet<Sid>, mask: u32, objects: &[Uuid]) -> AccessDecision {
         let Some(entries) = &self.0 else { return AccessDecision::Allowed };
         let matches = |entry: &&AclEntry| {
-            entry.mask & (mask | GENERIC_ALL) != 0
-                && entry.object.is_none_or(|for_object| objects.contains(&for_object))
-                && token.contains(&entry.sid)
+            entry.applies() && entry.is_about(mask, objects) && token.contains(&entry.sid)
         };
         let mut may_allow = false;
         let mut may_deny = false;
@@ -172,8 +199,43 @@ impl SecurityDescriptor {
 }
 
 impl AclEntry {
-    /// Returns `Some(None)` for an entry that does not apply to the object itself, or of a kind that grants nothing
-    /// (audit).
+    /// Whether it is for the object itself, and not only for those below it.
+    pub(super) fn applies(&self) -> bool {
+        self.flags & INHERIT_ONLY == 0
+    }
+
+    pub(super) fn is_inherited(&self) -> bool {
+        self.flags & INHERITED != 0
+    }
+
+    pub(super) fn is_inheritable(&self) -> bool {
+        self.flags & CONTAINER_INHERIT != 0
+    }
+
+    pub(super) fn is_about(&self, mask: u32, objects: &[Uuid]) -> bool {
+        self.mask & (mask | GENERIC_ALL) != 0
+            && self.object.is_none_or(|for_object| objects.contains(&for_object))
+    }
+
+    pub(super) fn grants(&self, mask: u32, objects: &[Uuid]) -> bool {
+        self.allows && self.is_about(mask, objects)
+    }
+
+    pub(super) fn surely_denies(&self) -> bool {
+        !self.allows && !self.is_conditional
+    }
+
+    /// Apart from where it applies.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        *self == Self { flags: self.flags, ..other.clone() }
+    }
+
+    pub(super) fn is_full_control(&self) -> bool {
+        const ALL: u32 = CONTROL_ACCESS | WRITE_PROPERTY | WRITE_DAC | WRITE_OWNER;
+        self.object.is_none() && (self.mask & GENERIC_ALL != 0 || self.mask & ALL == ALL)
+    }
+
+    /// Returns `Some(None)` for an entry of a kind that grants nothing (audit).
     fn parse(bytes: &[u8]) -> Option<Option<Self>> {
         let kind = *bytes.first()?;
         let flags = *bytes.get(1)?;
@@ -202,7 +264,7 @@ impl AclEntry {
         // Revision, number of parts, six bytes of authority, and four for each part (MS-DTYP 2.4.2.2).
         let length = 8 + 4 * usize::from(*bytes.get(offset + 1)?);
         let sid = bytes.get(offset..offset + length)?.to_vec();
-        Some((flags & INHERIT_ONLY == 0).then_some(Self { allows, is_conditional, mask, object, sid }))
+        Some(Some(Self { flags, allows, is_conditional, mask, object, sid }))
     }
 }
 

@@ -56,7 +56,7 @@ pub(crate) async fn may_write(
         || security::owner_sid(bytes).is_some_and(|owner| token.contains(owner)))
 }
 
-async fn read_schema_ids(
+pub(super) async fn read_schema_ids(
     connection: &LdapConnection,
     attribute: &str,
 ) -> Result<Vec<Uuid>, LdapRequestError> {

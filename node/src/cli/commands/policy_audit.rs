@@ -1,4 +1,4 @@
-//! `policy audit`: shows the ways into the accounts of each policy.
+//! `policy audit`: shows the ways into the accounts of each policy, and those of their directories.
 
 use super::reports::align_columns;
 use super::{CliError, CliExitCode, data_dir, escape_controls, print_line};
@@ -7,8 +7,11 @@ use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::utc;
+use passquorum_sites_engine::app::rights_audit::RightsAudit;
 use passquorum_sites_engine::configuration::attack_paths::table::{AttackRow, AttackTable};
 use passquorum_sites_engine::configuration::attack_paths::{AttackPath, AttackPathAnalysis, PolicyAudit};
+use passquorum_sites_engine::directory_check;
 use serde_json::json;
 
 const STAFF_ADVICE: &str = ". For administrators and operators without a strong method, other methods do not help, since the password alone registers one. Under [staff] in \
@@ -19,16 +22,31 @@ pub(super) async fn run(PolicyAuditArgs { output, check, steps }: &PolicyAuditAr
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let mut analysis = AttackPathAnalysis::new(&config, SystemClock.now());
     let audits: Vec<_> = config.policies.iter().map(|policy| analysis.audit(policy)).collect();
+    // A failure changes no exit code, which is about the configuration.
+    let rights = client.get("/api/v1/directory-rights").await.unwrap_or_else(|error| RightsAudit {
+        checked_at: Some(SystemClock.now()),
+        unknown: vec![format!(
+            "It is unknown who else can reset users in their directories: {}",
+            CliError::from(error).message
+        )],
+        ..RightsAudit::default()
+    });
     if output.json {
-        print_line(&json!({ "policies": audits }).to_string())?;
+        print_line(&json!({ "policies": audits, "directory_rights": rights }).to_string())?;
     } else if audits.is_empty() {
         print_line("the realm has no policy")?;
     } else {
         for policy in &config.policies {
             print_line(&escape_controls(&policy.name))?;
-            for line in format_table(&analysis.table(policy), *steps) {
+            let reach = rights.operator_reach.get(&policy.id).copied().unwrap_or_default();
+            for line in format_table(&analysis.table(policy, reach), *steps) {
                 print_line(&format!("  {line}"))?;
             }
+        }
+        let time = rights.checked_at.map(|at| format!(", read at {}", utc::format(at))).unwrap_or_default();
+        print_line(&format!("Who else can take these accounts over in the directory{time}"))?;
+        for line in format_rights(&rights) {
+            print_line(&format!("  {line}"))?;
         }
     }
     if *check { check_audits(&audits) } else { Ok(()) }
@@ -50,6 +68,25 @@ fn format_table(table: &AttackTable, shows_steps: bool) -> Vec<String> {
         }
     }
     lines.extend(table.notes.iter().map(|note| escape_controls(note)));
+    lines
+}
+
+fn format_rights(audit: &RightsAudit) -> Vec<String> {
+    let mut rows = vec![Vec::from(directory_check::COLUMNS.map(str::to_owned))];
+    rows.extend(
+        audit
+            .holders
+            .iter()
+            .map(|holder| Vec::from(directory_check::cells(holder).map(|cell| escape_controls(&cell)))),
+    );
+    let mut aligned = align_columns(&rows).into_iter();
+    let mut lines = Vec::from_iter(aligned.next().filter(|_| !audit.holders.is_empty()));
+    lines.extend(
+        aligned
+            .zip(&audit.holders)
+            .flat_map(|(line, holder)| [line, format!("  - {}", escape_controls(&holder.remedy))]),
+    );
+    lines.extend(directory_check::notes(audit).iter().map(|note| escape_controls(note)));
     lines
 }
 

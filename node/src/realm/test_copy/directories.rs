@@ -13,6 +13,7 @@ use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
+use passquorum_domain::ports::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use passquorum_domain::ports::{
     ConnectionPoints, ContainerError, Directory, DirectoryError, DirectoryErrorKind, DirectoryProvider,
     MissingRights, ObjectQuery, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, RightsQuery,
@@ -267,6 +268,14 @@ impl Directory for ReadOnlyDirectory {
 
     async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights> {
         self.read(self.inner.missing_rights(users)).await
+    }
+
+    async fn read_takeovers(&self, query: &TakeoverQuery) -> Result<Option<Takeovers>> {
+        self.read(self.inner.read_takeovers(query)).await
+    }
+
+    async fn read_pending_resets(&self, users: &[ObjectGuid]) -> Result<Option<PendingResets>> {
+        self.read(self.inner.read_pending_resets(users)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool> {

@@ -4,6 +4,7 @@ use super::directory_error::DirectoryError;
 use super::directory_probe::DirectoryProbe;
 use super::epoch_marks::EpochMarkStore;
 use super::logon_state::{AccountObstacles, ExpectedState, LogonState};
+use super::takeover::{PendingResets, TakeoverQuery, Takeovers};
 use super::user_list::{UserFilter, UserPages};
 use crate::authentication::secret::Password;
 use crate::directory::{AccountUse, ForeignMembers, LockoutPolicy, SecurityId};
@@ -272,6 +273,16 @@ pub trait Directory: Send + Sync {
     /// Users are left out if they do not exist, or if the directory does not show its rights.
     async fn missing_rights(&self, _: &[UserRef]) -> Result<MissingRights, DirectoryError> {
         Ok(MissingRights::new())
+    }
+
+    /// Who can take these users' accounts over. None if the directory does not show its access lists.
+    async fn read_takeovers(&self, _: &TakeoverQuery) -> Result<Option<Takeovers>, DirectoryError> {
+        Ok(None)
+    }
+
+    /// None if the directory does not show when an attribute was written.
+    async fn read_pending_resets(&self, _: &[ObjectGuid]) -> Result<Option<PendingResets>, DirectoryError> {
+        Ok(None)
     }
 
     /// Whether the user may change their own password. Always true in directories without rights.

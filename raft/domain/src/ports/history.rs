@@ -32,6 +32,7 @@ impl HistoryEntry {
     pub const PASSCODE_PROOF: &str = "passcode";
     pub const CALL_PROOF: &str = "call to the helpdesk";
     pub const LINK_PROOF: &str = "first-password link";
+    pub const RESET_ELSEWHERE: &str = "password.reset-elsewhere";
     pub const VOUCHED_PROOF: &str = "code from a voucher";
 
     /// Whether the actor is the user's manager, who has decided a request for approval, or a voucher.

@@ -16,6 +16,7 @@ mod contact;
 mod credential;
 mod daily_task;
 mod deduplication;
+mod directory_check;
 mod email;
 mod epoch;
 mod exchange;
@@ -223,6 +224,7 @@ impl<'a> ApplyContext<'a> {
             Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
             Action::SealWebhookPath(path) => self.seal_webhook_path(&path),
             Action::Contact(change) => self.apply_contact_change(change),
+            Action::CheckDirectory(connection, result) => self.record_directory_check(connection, result),
             Action::EndSession { session, site, subject, until } => {
                 self.end_session(session, site, subject, until)
             }

@@ -342,6 +342,10 @@ pub enum AuditEvent {
     /// An erasure has found the person's name in these records of others.
     NotesErased(ErasedNotes),
     Contact(ContactEvent),
+    /// The user's password was reset in the directory at this time, and not by the realm.
+    ResetElsewhere {
+        at: Timestamp,
+    },
 }
 
 /// What is done to many profiles.

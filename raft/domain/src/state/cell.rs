@@ -33,6 +33,7 @@ use crate::state::config_history::StoredRevision;
 use crate::state::contact::{ContactObjection, RecordedContact};
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
+use crate::state::directory_check::DirectoryCheck;
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::invitation::Invitation;
 use crate::state::known_objects::KnownObject;
@@ -165,6 +166,7 @@ pub enum CellKey {
     Contact(KeyedHash),
     ContactObjection(KeyedHash),
     Voucher(KeyedHash),
+    DirectoryCheck(ConnectionId),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -267,6 +269,7 @@ pub enum StateCell {
     Contact(RecordedContact),
     ContactObjection(ContactObjection),
     Voucher(VoucherRecord),
+    DirectoryCheck(DirectoryCheck),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

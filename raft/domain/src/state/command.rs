@@ -464,6 +464,7 @@ pub enum Action {
     ReviewRecoveryCodes(Vec<(KeyedHash, CodeReview)>),
     SealWebhookPath(super::webhook::SealedWebhookPath),
     Contact(super::contact::ContactChange),
+    CheckDirectory(ConnectionId, super::directory_check::CheckResult),
 }
 
 impl Action {

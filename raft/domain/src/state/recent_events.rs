@@ -44,6 +44,8 @@ pub enum EventKind {
     WouldBeRefused(PolicyId),
     /// The oldest record of a full window below feature level 12. Earlier events are unknown.
     WindowStart,
+    /// Of a user: a ticket for a reset, whatever came of it.
+    ResetBegun,
 }
 
 impl EventKind {
@@ -55,7 +57,9 @@ impl EventKind {
             Self::LinkSent | Self::CallDeclined | Self::DuplicateId | Self::SetupLinkMade => Span::days(1),
             Self::ApprovalDenied | Self::ObjectionAlerted => Span::days(7),
             // Longer than an objection's link reaches back.
-            Self::AnswersWritten | Self::AddressWritten | Self::WindowStart => Span::days(8),
+            Self::AnswersWritten | Self::AddressWritten | Self::WindowStart | Self::ResetBegun => {
+                Span::days(8)
+            }
             Self::EmailSent | Self::OperatorSignedIn | Self::WouldBeRefused(_) => Span::days(400),
         }
     }
@@ -171,6 +175,7 @@ impl RealmState {
             (AuditEvent::CredentialRemoved(CredentialKind::PrivateAddress), Actor::User(_)) => {
                 EventKind::AddressRemoved
             }
+            (AuditEvent::TicketOpened(_, TicketKind::Reset), _) => EventKind::ResetBegun,
             (AuditEvent::PasscodeSpent, _) => EventKind::PasscodeSpent,
             (AuditEvent::NotServed(Site::SelfService), Actor::Realm) => EventKind::DuplicateId,
             _ => return None,

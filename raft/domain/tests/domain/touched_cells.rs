@@ -32,7 +32,7 @@ cell_kinds! {
         PasswordRecord Controllers RevokedComputer AnsweredChallenge OfflineResponse BulkTask BulkUsers
         Revocation Cookie FailingOpen Streak KnownBrowsers RightAttempts ClaimedStaff HadFactor Objection
         Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames RecoveredCodes
-        UserAllowance RecentEvents Contact ContactObjection Voucher;
+        UserAllowance RecentEvents Contact ContactObjection Voucher DirectoryCheck;
 }
 
 proptest! {

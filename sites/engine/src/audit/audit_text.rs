@@ -11,6 +11,7 @@ use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 
 /// A record as the history and other systems get it. A detail that does not open is left out.
 pub fn history_entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
@@ -241,6 +242,9 @@ pub fn describe_event(event: &AuditEvent) -> String {
         }
         AuditEvent::Contact(ContactEvent::Suspended) => {
             "Objected to the recorded contact, which is suspended".to_owned()
+        }
+        AuditEvent::ResetElsewhere { at } => {
+            format!("Password reset in the directory at {}, not through passquorum", utc::format(*at))
         }
         AuditEvent::ObjectionCleared => "Objection cleared: no method is suspended any more".to_owned(),
         AuditEvent::Objected { until: Timestamp(0) } => {

@@ -26,6 +26,7 @@ use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
+const TWO_PEOPLE_NOTE: &str = "Every way through passquorum into an account with a strong method needs the user's own method or two people.";
 const CLOSED_OUTSIDE_NOTE: &str =
     "Outside the company network, the password alone opens no way into an account.";
 const CHANGE_OUTSIDE_NOTE: &str = "Outside the company network, the password alone changes the password. The safeguard change-needs-method stops that.";
@@ -250,10 +251,7 @@ impl PolicyAudit {
         let mut registered = self.accounts.iter().filter(|entry| entry.account.has_factor);
         let mut sentences = Vec::new();
         if matters(AttackAsset::SecondPerson) && registered.all(|entry| entry.paths.iter().all(is_guarded)) {
-            sentences.push(
-                "Every way into an account with a strong method needs the user's own method or two people."
-                    .to_owned(),
-            );
+            sentences.push(TWO_PEOPLE_NOTE.to_owned());
         }
         sentences.extend(matters(AttackAsset::ApproverPassword).then(|| APPROVER_NOTE.to_owned()));
         sentences.extend(

@@ -16,6 +16,8 @@ use passquorum_domain::config::RealmConfig;
 pub(super) struct Judgement {
     /// In whole sentences.
     pub(super) warnings: Vec<String>,
+    /// Whom it helps, or that it affects nobody.
+    pub(super) note: Option<String>,
     /// Whether a directory could not be listed. The plan then binds no more, so that it cannot lock the service account.
     pub(super) has_failed_listing: bool,
     /// See [`PeopleComparison::stranded`].
@@ -46,6 +48,11 @@ impl Judgement {
         let mut paths = MergedWarnings::default();
         review::add_new_paths(&mut paths, &before, &after, now);
         warnings.extend(paths.into_sentences());
-        Self { warnings, has_failed_listing: !people.failures.is_empty(), stranded: people.stranded }
+        Self {
+            warnings,
+            note: people.note().filter(|_| comparison.affects_people),
+            has_failed_listing: !people.failures.is_empty(),
+            stranded: people.stranded,
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! The plan of a change: its differences and warnings. Every interface shows this one.
 
+use super::attack_paths::review;
 use super::judgement::Judgement;
 use super::{
     directory_trial, outdated_translations, registration_notices, save_warnings, scripts, service_checks,
@@ -13,6 +14,7 @@ use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigProblem, ObjectDifference, RealmConfig, diff_configs};
 use passquorum_domain::types::finding::Severity;
 use passquorum_domain::types::ids::Revision;
+use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
@@ -66,7 +68,7 @@ impl ChangePlan {
         ports: &Ports,
         current: &RealmConfig,
         next: &RealmConfig,
-        Judgement { mut warnings, has_failed_listing, .. }: Judgement,
+        Judgement { mut warnings, note, has_failed_listing, .. }: Judgement,
         describe: ProblemFormatter,
     ) -> Self {
         let differences = diff_configs(current, next);
@@ -88,7 +90,11 @@ impl ChangePlan {
         warnings.extend(registration_notices::invitation_warnings(current, next));
         warnings.extend(regional_warnings(current, next));
         warnings.extend(super::exchange_online::warnings(current, next));
-        let mut notes = unlikely_values::network_ranges(current, next);
+        warnings.extend(super::availability::warnings(current, next));
+        let mut notes = Vec::from_iter(note);
+        notes.extend(describe_repairs(current, next, ports.now(), describe));
+        notes.extend(save_warnings::unused_rule_notes(current, next));
+        notes.extend(unlikely_values::network_ranges(current, next));
         notes.extend(retention_note(ports, current, next).await);
         notes.extend(outdated_translations::describe(current, next));
         notes.extend(listing::describe_age(ports));
@@ -111,6 +117,20 @@ impl ChangePlan {
             field.field.ends_with("authorities") && field.after.as_ref().is_some_and(|pem| !pem.is_empty())
         })
     }
+}
+
+fn describe_repairs(
+    current: &RealmConfig,
+    next: &RealmConfig,
+    now: Timestamp,
+    describe: ProblemFormatter,
+) -> Vec<String> {
+    let remaining = next.unusable_problems();
+    let repaired = current.unusable_problems().into_iter().filter(|problem| !remaining.contains(problem));
+    let mut notes =
+        Vec::from_iter(repaired.map(|problem| format!("This repairs: {}.", describe(&problem, current))));
+    notes.extend(review::describe_closed_paths(current, next, now));
+    notes
 }
 
 async fn retention_note(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Option<String> {

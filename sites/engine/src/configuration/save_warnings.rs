@@ -74,6 +74,21 @@ fn with_names_of(current: &RealmConfig, next: &RealmConfig) -> RealmConfig {
     renamed
 }
 
+/// A policy's own rules hold only for users who have no password policy.
+pub(super) fn unused_rule_notes(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let note = |policy: &ManagementPolicy| {
+        current.policy(policy.id).filter(|old| old.password_rules != policy.password_rules)?;
+        let covering =
+            policy.scope.iter().map(|scope| next.password_policies_of(scope.connection, &[]).enforced);
+        let name = &covering.collect::<Option<Vec<_>>>()?.pop()?.name;
+        Some(format!(
+            "The password rules of the policy {} affect nobody, because the password policy {name} applies to its users. Change that one.",
+            policy.name
+        ))
+    };
+    next.policies.iter().filter_map(note).collect()
+}
+
 fn unused_password_policies(config: &RealmConfig) -> Vec<String> {
     let policies = config.general.passwords.active_policies().filter(|policy| config.is_overridden(policy));
     policies

@@ -7,6 +7,7 @@ use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::configuration::attack_paths::table::RIGHTS_PAGE;
 use passquorum_sites_engine::configuration::safeguards::{self, Safeguard};
 
 pub(super) const TURN_ON_INVITATIONS: &str = "Turn on invitations in the policy";
@@ -32,6 +33,16 @@ pub(super) fn collect(
     };
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
         add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
+    }
+    let reach = operator_reach(state, config);
+    if reach > 0 {
+        add(
+            format!(
+                "Operators can reset passwords in the directory itself, without any check of the caller. Users: {reach}."
+            ),
+            "See who has the right",
+            RIGHTS_PAGE,
+        );
     }
     for finding in projections::factors::findings(state) {
         add(finding.what, "View the methods", "/admin/factors");
@@ -81,6 +92,10 @@ pub(super) fn collect(
     }
     advice.extend(suggest_improvements(state, config, now));
     advice
+}
+
+pub(super) fn operator_reach(state: &RealmState, config: &RealmConfig) -> u64 {
+    config.policies.iter().map(|policy| state.operator_reach(policy.id)).sum()
 }
 
 fn mail_server_count(config: &RealmConfig) -> usize {

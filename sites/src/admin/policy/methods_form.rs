@@ -10,6 +10,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::workflow::Workflow;
+use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
@@ -19,6 +20,7 @@ use passquorum_sites_engine::configuration::settings::policy::{
     FIRST_PASSWORD, OFFERED_METHODS, QUESTIONS_UNTIL,
 };
 use passquorum_sites_engine::ports::Ports;
+use std::collections::BTreeMap;
 
 const FIELD_PREFIX: &str = "methods";
 const REQUIREMENT_PREFIX: &str = "methods.needs";
@@ -33,11 +35,19 @@ pub struct MethodsContext {
     /// The realm's settings, with the address that passkeys would get.
     pub(crate) factors: FactorSettings,
     now: Timestamp,
+    operator_reach: BTreeMap<PolicyId, u64>,
 }
 
 impl MethodsContext {
     pub(crate) fn new(ports: &Ports, config: &RealmConfig) -> Self {
-        Self { factors: default_policy::factors_for_first_node(ports, config), now: ports.now() }
+        let state = ports.consensus.local_state();
+        let operator_reach =
+            config.policies.iter().map(|policy| (policy.id, state.operator_reach(policy.id))).collect();
+        Self {
+            factors: default_policy::factors_for_first_node(ports, config),
+            now: ports.now(),
+            operator_reach,
+        }
     }
 }
 
@@ -76,7 +86,8 @@ pub(super) fn main_sections(
         }
         offered.extend(setting_inputs::inputs(FIELD_PREFIX, &[QUESTIONS_UNTIL], &list));
     }
-    let attack_paths = AttackPathAnalysis::new(config, context.now).table(policy);
+    let operator_reach = context.operator_reach.get(&policy.id).copied().unwrap_or_default();
+    let attack_paths = AttackPathAnalysis::new(config, context.now).table(policy, operator_reach);
     vec![
         FormSection::new("Methods", methods_note(policy, context), offered),
         FormSection::note("The weakest way in, as last saved", &[]).with_attack_table(attack_paths),

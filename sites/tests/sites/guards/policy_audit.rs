@@ -233,7 +233,7 @@ fn a_script_turns_no_way_into_unknown() {
     let mut config = config_with(PolicyPreset::Standard);
     protect_staff(&mut config);
     let rating = |config: &RealmConfig| {
-        let table = AttackPathAnalysis::new(config, NOW).table(&config.policies[0]);
+        let table = AttackPathAnalysis::new(config, NOW).table(&config.policies[0], 0);
         table
             .rows
             .iter()

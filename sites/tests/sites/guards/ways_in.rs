@@ -48,7 +48,7 @@ fn audit(world: &World) -> PolicyAudit {
 /// Each row of the table, then its steps.
 fn rows(world: &World) -> Vec<String> {
     let config = config(world);
-    let table = AttackPathAnalysis::new(&config, world.clock.now()).table(&config.policies[0]);
+    let table = AttackPathAnalysis::new(&config, world.clock.now()).table(&config.policies[0], 0);
     table
         .rows
         .iter()

@@ -6,6 +6,7 @@
 
 mod attempts;
 mod edits;
+mod effects;
 
 use super::*;
 use crate::daily_tasks::send_all;
@@ -15,7 +16,9 @@ use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::state::token::ApiScope;
-use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditSource, PasswordOrigin};
+use passquorum_sites_engine::configuration::editing::{
+    ConfigEdit, DraftEdit, EditSource, PasswordOrigin, ValidatedEdit,
+};
 use passquorum_sites_engine::configuration::tracking;
 use passquorum_sites_engine::tokens::NewApiToken;
 use std::collections::BTreeSet;
@@ -55,8 +58,7 @@ struct Verdict {
     alerts: Vec<(String, String)>,
 }
 
-/// Saves `next` as the API does. None if it is refused.
-async fn save(world: &World, next: &RealmConfig) -> Option<Verdict> {
+async fn validate(world: &World, next: &RealmConfig) -> Option<ValidatedEdit> {
     let ports = world.ports();
     let change = ConfigChange::Replace(Box::new(next.clone()));
     let edit = ConfigEdit {
@@ -64,7 +66,12 @@ async fn save(world: &World, next: &RealmConfig) -> Option<Verdict> {
         abandon_profiles: true,
         ..ConfigEdit::new(config(world).revision, change, PasswordOrigin::SealedHere)
     };
-    let validated = DraftEdit::prepare(&ports, edit).await.ok()?.validate(&ports).await.ok()?;
+    DraftEdit::prepare(&ports, edit).await.ok()?.validate(&ports).await.ok()
+}
+
+/// Saves `next` as the API does. None if it is refused.
+async fn save(world: &World, next: &RealmConfig) -> Option<Verdict> {
+    let (ports, validated) = (world.ports(), validate(world, next).await?);
     let mut warnings = Box::pin(validated.plan(&ports)).await.warnings;
     // The test has only two of the five directories.
     warnings.retain(|warning| !warning.starts_with("The realm could not check whether the groups"));
@@ -196,7 +203,8 @@ async fn the_alert_goes_to_present_and_former_administrators_and_merges_its_warn
         warnings,
         [
             "A lockout allows more guesses: policy Everyone; limit per IP address.",
-            "An address no longer gets the emails for administrators: admin@corp.example."
+            "An address no longer gets the emails for administrators: admin@corp.example.",
+            "Another address gets the emails for administrators, which name users: new@corp.example."
         ]
     );
     alerts.sort();

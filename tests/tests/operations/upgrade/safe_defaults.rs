@@ -30,6 +30,11 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
         assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{arguments:?}: {refusal}");
     }
     assert_eq!(site.json(new, &words("config show")).await, before);
+    // The check of rights stores nothing yet, and a node without it is no reason to fail.
+    for (node, is_known) in [(new, true), (old, false)] {
+        let audit = site.json(node, &words("policy audit --json")).await;
+        assert_eq!(audit["directory_rights"]["usual_holders"] != json!([]), is_known, "{audit}");
+    }
 
     site.run_cli(&site.old, old, &words("config safeguards --apply --only guess-limits --yes"))
         .await

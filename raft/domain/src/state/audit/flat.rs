@@ -163,6 +163,7 @@ impl AuditEvent {
             Self::LockLifted => "attempt.unlock",
             Self::Objected { .. } => "user.object",
             Self::ObjectionCleared => "objection.clear",
+            Self::ResetElsewhere { .. } => "password.reset-elsewhere",
             Self::Contact(ContactEvent::Recorded(_)) => "contact.record",
             Self::Contact(ContactEvent::Notified(_)) => "contact.notify",
             Self::Contact(ContactEvent::Suspended) => "contact.object",

@@ -23,6 +23,7 @@ impl AuditEvent {
             | Self::ProfileTaken(_)
             | Self::ProfilesTaken { .. }
             | Self::ProfileRewritten
+            | Self::ResetElsewhere { .. }
             | Self::UserRenamed
             | Self::BulkTaskRequested { .. }
             | Self::BulkTaskApproved(_)

@@ -34,7 +34,8 @@ impl Action {
                 | Self::ClaimMail { .. }
                 | Self::CloseMail { .. }
                 | Self::PutOffMail { .. }
-                | Self::DailyTask { .. } | Self::Contact(ContactChange::Notify(_))
+                | Self::DailyTask { .. }
+                | Self::Contact(ContactChange::Notify(_))
                 | Self::MoveWebhook { .. }
                 | Self::NoteTokenUse(_)
                 | Self::NoteRadiusServer { .. }

@@ -93,6 +93,7 @@ impl RealmState {
             webhooks: _,
             passkey_domains: _,
             controllers: _,
+            directory_checks: _,
             failing_open: _,
             naming_roots: _,
             default_owner: _,

@@ -26,6 +26,7 @@ use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, Pr
 use passquorum_domain::state::contact::{ContactChange, ContactNotice, RecordedContact};
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
+use passquorum_domain::state::directory_check::CheckResult;
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
@@ -149,6 +150,11 @@ impl Draw<'_> {
                 connection: self.connection(),
                 status: self.maybe(JsonDocument(DomainStatus::unknown(self.group()))),
             },
+            3 * CheckDirectory(self.connection(), one_of!(self, CheckResult:
+                OperatorReach([(self.id(PolicyId), self.number().into())].into()),
+                CheckedUntil(self.at),
+                ResetElsewhere((until, subject)),
+            )),
             2 * TrackObject(self.connection(), self.group(), Box::new(JsonDocument(self.tracking_change()))),
             RecordIdOwners(self.owner_record(revision)),
             PutLabel { key: self.label_key(), value: self.sealed().0, condition: self.label_condition() },

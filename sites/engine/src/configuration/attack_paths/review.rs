@@ -203,3 +203,32 @@ fn keeps_exclusions(current: &RealmConfig, next: &RealmConfig, class: &UserClass
         });
     !has_exclusions || is_unchanged
 }
+
+/// For each policy that stays, the ways into ordinary users' accounts for which the same things are no longer enough.
+pub fn describe_closed_paths(current: &RealmConfig, next: &RealmConfig, now: Timestamp) -> Vec<String> {
+    let [mut before, mut after] = [current, next].map(|config| AttackPathAnalysis::new(config, now));
+    let mut closed = MergedWarnings::default();
+    for (old, new) in
+        current.policies.iter().filter_map(|old| Some((old, next.policy(old.id).filter(|new| *new != old)?)))
+    {
+        for account in [false, true].map(|has_factor| super::AccountKind { staff: false, has_factor }) {
+            let remaining = after.paths(new, account);
+            for path in before.paths(old, account) {
+                if !remaining
+                    .iter()
+                    .any(|other| other.through == path.through && other.needs.is_subset(&path.needs))
+                {
+                    let sentence = format!(
+                        "This closes the way in for which an attacker needs only {}",
+                        path.describe_needs()
+                    );
+                    closed.add(
+                        &sentence,
+                        &format!("{} in the policy {}", account.label().to_lowercase(), new.name),
+                    );
+                }
+            }
+        }
+    }
+    closed.into_sentences()
+}

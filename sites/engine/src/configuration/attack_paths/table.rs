@@ -1,5 +1,6 @@
 //! The ways into the accounts of a policy as a table, for the Admin site and the command line.
 
+use super::TWO_PEOPLE_NOTE;
 use super::remedies::Remedy;
 use super::user_class::ClassTraits;
 use super::{AccountAttackPaths, AttackAsset, AttackPath, AttackPathAnalysis};
@@ -8,9 +9,10 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::Span;
 
+pub const RIGHTS_PAGE: &str = "/admin/directory-rights";
 /// A remedy is judged this far ahead, when its grace period is over.
 const REMEDY_HORIZON: Span = Span::days(3650);
-const ADMINISTRATORS_NOTE: &str = "Administrators with the full role are left out. They can change any setting, and create temporary access codes for administrators and operators.";
+const ADMINISTRATORS_NOTE: &str = "Administrators with the full role are left out. They can change any setting, and create temporary access codes for administrators and operators. API tokens, the Admin and Helpdesk sign-in and offline reset are left out too.";
 const RECOVERY_CODES_NOTE: &str = "This policy offers no recovery codes. Codes that a user has from earlier or for the Admin and Helpdesk sign-in still confirm a change of that user's answers or methods.";
 const EXISTING_CODES_NOTE: &str = "If you stop offering recovery codes, those that users already have still confirm a change of their methods.";
 
@@ -81,6 +83,18 @@ impl AttackRow {
         }
     }
 
+    fn through_directory(users: u64) -> Self {
+        Self {
+            who: "Users on whom operators have rights in the directory",
+            needs: "one operator".to_owned(),
+            rating: "Fair",
+            is_weak: false,
+            remedy: "Remove the operators' rights in the directory".to_owned(),
+            remedy_link: Some(RIGHTS_PAGE),
+            steps: vec![format!("reset in the directory, without a check of the caller (users: {users})")],
+        }
+    }
+
     fn without_path(who: &'static str, has_unknown: bool) -> Self {
         let rating = if has_unknown { "Unknown" } else { "Good" };
         let needs = "no way found".to_owned();
@@ -97,11 +111,13 @@ impl AttackRow {
 }
 
 impl AttackPathAnalysis<'_> {
-    /// One row for each way, and for each kind of account that has none.
-    pub fn table(&mut self, policy: &ManagementPolicy) -> AttackTable {
+    /// One row for each way, and for each kind of account that has none. `operator_reach` counts the users whom an operator can take over in
+    /// their directory.
+    pub fn table(&mut self, policy: &ManagementPolicy, operator_reach: u64) -> AttackTable {
         let audit = self.audit(policy);
         let mut remedies = self.find_remedies(policy.id, &audit.accounts).into_iter();
-        let mut rows = Vec::new();
+        let mut rows =
+            Vec::from_iter((operator_reach > 0).then(|| AttackRow::through_directory(operator_reach)));
         for AccountAttackPaths { account, paths } in &audit.accounts {
             if paths.is_empty() {
                 rows.push(AttackRow::without_path(account.label(), audit.has_unknown()));
@@ -111,6 +127,7 @@ impl AttackPathAnalysis<'_> {
             );
         }
         let mut notes = audit.notes();
+        notes.retain(|note| operator_reach == 0 || note != TWO_PEOPLE_NOTE);
         let mut paths = audit.accounts.iter().flat_map(|entry| &entry.paths);
         if paths.any(|path| path.through.is_none() && path.needs.contains(&AttackAsset::RecoveryCodes)) {
             let is_offered = policy.factors().any(|factor| *factor == Factor::RecoveryCode);

@@ -41,6 +41,10 @@ pub(crate) struct PeopleComparison {
     /// By the policies before and after. Those who lose their reset with their policy are not named again.
     moves: BTreeMap<[Option<PolicyId>; 2], Names>,
     gained_roles: BTreeMap<Role, Names>,
+    /// Those who can reset at a location at which they could not.
+    gained_resets: Names,
+    /// Whether anything at all differs for some user.
+    has_effect: bool,
     /// Whole sentences about policies, connections and the full role that are left without users.
     emptied: Vec<String>,
     /// The policies and the full role, if they lose all their users although they name the same ones.
@@ -50,7 +54,7 @@ pub(crate) struct PeopleComparison {
 }
 
 /// What a change can alter for an enabled user.
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 struct UserOutcome {
     policy: Option<PolicyId>,
     /// Inside and outside, by the rules for outside even if nobody is outside yet: with the user's own methods, and with the work
@@ -76,6 +80,11 @@ impl UserOutcome {
             });
         }
         outcome
+    }
+
+    fn usable_access(&self) -> [bool; 2] {
+        let [_, with_mailbox] = self.access;
+        with_mailbox.map(|is_ready| is_ready && self.obstacle.is_none())
     }
 
     /// `outside` says before and after the change whether anybody is outside.
@@ -187,6 +196,10 @@ impl PeopleComparison {
         outside: [bool; 2],
     ) {
         let losses = old.losses(new, outside);
+        self.has_effect |= old != new;
+        if old.usable_access().into_iter().zip(new.usable_access()).any(|(had, has)| has && !had) {
+            self.gained_resets.insert(name.to_owned());
+        }
         // Former staff may get a policy that passed them over. A realm's first policy replaces nothing.
         let only_loses_role = !old.roles.is_empty() && new.roles.is_empty() && new.policy.is_some();
         let is_named = new.policy.is_none() && !losses.is_empty();
@@ -239,6 +252,19 @@ impl PeopleComparison {
         next: &'c RealmConfig,
     ) -> impl Iterator<Item = (&'c ManagementPolicy, &'c ManagementPolicy)> {
         self.moves.keys().filter_map(|[from, to]| Some((current.policy((*from)?)?, next.policy((*to)?)?)))
+    }
+
+    /// What needs no warning: who gains a reset, or that nothing differs for anybody.
+    pub(super) fn note(&self) -> Option<String> {
+        let (count, examples) =
+            (self.gained_resets.len(), list_first(&self.gained_resets, MAX_EXAMPLES, ", "));
+        match count {
+            0 => (!self.has_effect && self.failures.is_empty()).then(|| {
+                "No present user gets another policy or role, or gains or loses their reset.".to_owned()
+            }),
+            1 => Some(format!("1 user can reset where they could not: {examples}.")),
+            _ => Some(format!("{count} users can reset where they could not: {examples}.")),
+        }
     }
 
     /// The numbers with a few examples, in whole sentences.

@@ -38,6 +38,7 @@ pub(super) fn effective(state: &RealmState, config: &RealmConfig) -> RealmConfig
             workflow.notices.get_or_insert(policy.notices);
         }
         policy.helpdesk.workflows.retain(|workflow| workflow.enabled);
+        policy.helpdesk.caller_factors = policy.caller_factors().cloned().collect();
     }
     config
 }
@@ -75,6 +76,7 @@ impl Comparison<'_> {
         self.within(format!("users who move from the policy {} to {}", from.name, to.name), |comparison| {
             passwords::weaker_own_rules(&from.password_rules, &to.password_rules, comparison);
             parts(&from.lockout, &to.lockout, comparison);
+            parts(&from.notices, &to.notices, comparison);
             parts(&from.safeguards, &to.safeguards, comparison);
             policies::changed_helpdesk(&from.helpdesk, &to.helpdesk, comparison);
         });

@@ -69,6 +69,9 @@ impl Editor<'_> {
                         self.visit(&format!("{pointer}/{index}"), path);
                     }
                 }
+                if items.len() > 1 {
+                    self.try_value(pointer, path, ["emptied", "filled"], Value::Array(Vec::new()));
+                }
                 if let Some(Value::String(first)) = items.first() {
                     let longer =
                         items.iter().cloned().chain([first.replacen("corp", "other.corp", 1).into()]);

@@ -9,6 +9,7 @@ use passquorum_domain::config::factors::*;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::address::SiteUrl;
 
+const NEW_SERVICE: &str = "Another service can be trusted to prove who a user is";
 const OTHER_SERVICE: &str = "A method relies on another service, or asks it in another way";
 const OTHER_ACCOUNT: &str = "A method finds a user's account or phone number in another way";
 const WEAKER_ISSUER: &str = "An identity provider has to prove less";
@@ -26,9 +27,9 @@ declare! {
     FactorSettings {
         sites: other_sites, stops_passkeys;
         passkey_domain: stops_passkeys;
-        radius: counted_if(unset), parts_of("RADIUS");
-        providers: counted_if(rearranged), parts;
-        issuers: counted_if(rearranged), parts;
+        radius: counted_if(unset), warn(newly_set, NEW_SERVICE), parts_of("RADIUS");
+        providers: counted_if(rearranged), warn_of_added(NEW_SERVICE), parts;
+        issuers: counted_if(rearranged), warn_of_added(NEW_SERVICE), parts;
         staff: parts;
     }
     RadiusSettings {

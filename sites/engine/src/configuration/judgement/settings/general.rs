@@ -11,6 +11,7 @@ use passquorum_domain::config::{
     AccentColours, Branding, GeneralSettings, HistoryDatabase, HistorySettings, LogonIdentifier,
     LogonSettings, OfflineSettings, PersonSearch, ReportSettings,
 };
+use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::email::{
     EmailAddress, EmailSettings, EmailText, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
@@ -23,11 +24,16 @@ const OTHER_LOGON_NAME: &str = "Users must enter another name";
 const OTHER_RECEIVER: &str = "Audit records go to another receiver";
 const FEWER_RECORDS: &str = "A receiver gets fewer audit records";
 const OTHER_DATABASE: &str = "The history moves to another database";
+const OTHER_HELP: &str = "Users who need help are sent to another address or number";
+const SLOW_EMAIL: &str = "So few emails are sent that codes and notifications may come too late";
+pub(super) const OTHER_SENDER: &str = "Emails come from another address";
+const MIN_USUAL_EMAILS_PER_MINUTE: u32 = 10;
+const MIN_USUAL_EMAILS_PER_DAY: u32 = 100;
 
 items! {
     EmailAddress: |address| address, address;
     SmtpServer: |server| (&server.host, server.port), format!("mail server {}", server.host);
-    EmailText: |text| (text.template, &text.language), "";
+
     Webhook: |webhook| webhook.id, format!("webhook {}", webhook.name);
 }
 
@@ -63,13 +69,14 @@ declare! {
     }
     EmailSettings {
         servers: warn_of_added("Codes and links go through another mail server"), parts;
-        sender: harmless;
+        sender: warn(changed, OTHER_SENDER);
         sender_name: harmless;
-        administrators: warn_of_removed("An address no longer gets the emails for administrators");
+        administrators: warn_of_removed("An address no longer gets the emails for administrators"),
+            warn_of_further("Another address gets the emails for administrators, which name users");
         language: harmless;
-        texts: parts;
-        max_per_minute: harmless;
-        max_per_day: harmless;
+        texts: other_texts;
+        max_per_minute: warn(falls_below(MIN_USUAL_EMAILS_PER_MINUTE), SLOW_EMAIL);
+        max_per_day: warn(falls_below(MIN_USUAL_EMAILS_PER_DAY), SLOW_EMAIL);
     }
     SmtpServer {
         host: harmless;
@@ -87,12 +94,6 @@ declare! {
         token_url: warn(changed, "The mail server's secret goes to another URL");
         client: harmless;
         scope: harmless;
-    }
-    EmailText {
-        template: harmless;
-        language: harmless;
-        subject: harmless;
-        body: harmless;
     }
     LogonSettings {
         list_domains: harmless;
@@ -112,8 +113,8 @@ declare! {
         logo: harmless;
         dark_logo: harmless;
         accent: parts;
-        help: harmless;
-        phone: harmless;
+        help: warn(is_filled, OTHER_HELP);
+        phone: warn(is_filled, OTHER_HELP);
         footer: harmless;
     }
     AccentColours {
@@ -144,7 +145,7 @@ declare! {
         address: other_url;
     }
     ReportSettings {
-        mailed: harmless;
+        mailed: warn(gains, "More reports with users' names are emailed");
         recipients: warn_of_added("Reports with users' names go to another address");
         days: harmless;
         allowance: harmless;
@@ -170,6 +171,36 @@ declare! {
     LanguageSettings {
         offered: harmless;
         texts: harmless;
+    }
+}
+
+fn is_filled<T: AsRef<str>>(_: &T, after: &T) -> bool {
+    !after.as_ref().is_empty()
+}
+
+fn falls_below(limit: u32) -> impl Fn(&Option<u32>, &Option<u32>) -> bool {
+    move |before, after| limit_raised(after, before) && *after < Some(limit)
+}
+
+/// Every email but those of a campaign may be what tells of a takeover.
+pub(super) fn other_texts<L: AsRef<[EmailText]>>(before: &L, after: &L, comparison: &mut Comparison<'_>) {
+    use EmailTemplate::{
+        PasswordExpiry, RegistrationInvitation, RegistrationReminder, Test, UpdateInvitation, UpdateReminder,
+    };
+    for EmailText { template, .. } in after.as_ref().iter().filter(|text| !before.as_ref().contains(text)) {
+        if ![
+            RegistrationInvitation,
+            RegistrationReminder,
+            UpdateInvitation,
+            UpdateReminder,
+            PasswordExpiry,
+            Test,
+        ]
+        .contains(template)
+        {
+            comparison
+                .warn_at(template.name(), "A notification has other words, which the realm cannot judge");
+        }
     }
 }
 

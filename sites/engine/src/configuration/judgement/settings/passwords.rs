@@ -59,7 +59,7 @@ declare! {
         word_lists: warn(|before: &WordLists, after: &WordLists| {
             before.iter().any(|(name, words)| after.get(name).is_some_and(|new| loses_words(words, new)))
         }, WEAKER);
-        connected_systems: parts;
+        connected_systems: warn_of_added("Another system can be given users' passwords"), parts;
     }
     ControllerSettings {
         connection: harmless;

@@ -1,6 +1,7 @@
 //! The harmful changes of connections, roles and management policies.
 
 use super::LOSES_PROTECTION;
+use super::general::{OTHER_SENDER, other_texts};
 use super::rules::*;
 use super::workflows::{FEWER_METHODS, NEW_METHOD, OFFLINE_RESET, SCRIPT};
 use super::{Comparison, passwords};
@@ -21,12 +22,15 @@ use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::types::address::SiteUrl;
+use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc::Date;
 use std::collections::BTreeSet;
 
 const MORE_GUESSES: &str = "A lockout allows more guesses";
 const EASIER_ANSWERS: &str = "Security questions get easier to guess";
 const MORE_TASKS: &str = "Operators can do more to an account";
+const FEWER_TASKS: &str = "Operators lose a task";
+const MAX_USUAL_DELAY: Span = Span::hours(1);
 const WEAKER_VERIFICATION: &str = "Operators can help a caller who has proven less";
 const LONGER_REGISTRATION: &str = "The password alone registers a first method for longer";
 const LONGER_LINKS: &str = "Links for a first password work for longer";
@@ -46,7 +50,7 @@ declare! {
         revision: harmless;
         administrators: counted, new_roles;
         helpdesk: counted, new_roles;
-        connections: counted_if(rearranged), warn_of_removed("This removes a domain"), parts;
+        connections: counted_if(rearranged), warn_of_removed("This removes a domain"), warn_of_further("Another directory is trusted"), parts;
         policies: counted_if(rearranged), parts, weaker_policies;
         general: parts;
     }
@@ -58,7 +62,8 @@ declare! {
         former_profile_attribute: counted;
     }
     LdapsSettings {
-        servers: counted, warn(replaces_all, "This replaces all servers of a domain");
+        servers: counted, warn(replaces_all, "This replaces all servers of a domain"),
+            warn(|before, after| gains(before, after) && !replaces_all(before, after), "Another server gets the passwords of a domain");
         base: counted;
         authorities: warn(trusts_more, OTHER_CAS);
         bind_name: counted;
@@ -118,15 +123,15 @@ declare! {
     HelpdeskPolicy {
         groups: counted, new_roles;
         denied: counted, warn_of_removed("A group of operators is no longer denied");
-        tasks: warn(gains, MORE_TASKS);
-        workflows: warn_of_added(MORE_TASKS), parts;
+        tasks: warn(gains, MORE_TASKS), warn(loses, FEWER_TASKS);
+        workflows: warn_of_added(MORE_TASKS), warn_of_removed(FEWER_TASKS), parts;
         must_change: warn(
             |_, after| *after == MustChangeMode::OperatorChooses,
             "A password that an operator knows can stay in use",
         );
         verification: warn(unset, WEAKER_VERIFICATION), parts;
         caller_factors: warn(gains, WEAKER_VERIFICATION);
-        another_way: warn(turned_on, WEAKER_VERIFICATION);
+        another_way: warn(turned_on, WEAKER_VERIFICATION), warn(turned_off, "Operators cannot help a caller who has no method");
         offline: warn(turned_on, OFFLINE_RESET);
         passcode_hours: warn(limit_raised, "Temporary access codes work for longer");
     }
@@ -181,7 +186,8 @@ declare! {
             warn(|_, after: &BTreeSet<_>| after.is_empty(), "A caller without a method needs no approval"),
             warn(|before: &BTreeSet<_>, after| !before.is_empty() && gains(before, after), "More people can approve");
         send_passcodes: warn(turned_off, "Operators see temporary access codes");
-        passcode_delay: warn(lower, "Temporary access codes work sooner");
+        passcode_delay: warn(lower, "Temporary access codes work sooner"),
+            warn(|before, after| after > before && *after > Some(MAX_USUAL_DELAY), "Callers wait more than an hour for their temporary access code");
         objection_link: warn(turned_off, LOSES_PROTECTION);
         limit_links: warn(turned_off, LOSES_PROTECTION);
         allow_smart_card_passwords: counted, warn(turned_on, "Smart-card accounts can get a password");
@@ -196,10 +202,10 @@ declare! {
         address: other_url;
     }
     PolicyEmail {
-        sender: harmless;
+        sender: warn(is_set, OTHER_SENDER);
         sender_name: harmless;
         logo: harmless;
-        texts: parts;
+        texts: other_texts;
     }
 }
 
@@ -233,10 +239,13 @@ fn weaker_policies<T>(_: &T, _: &T, comparison: &mut Comparison<'_>) {
     let current = &comparison.current.policies;
     for (policy, before) in pair(&comparison.next.policies, current) {
         comparison.within(policy.label(), |comparison| match before {
-            Some(before) if before.always_needs_approval() && !policy.always_needs_approval() => {
-                comparison.warn("A reset by the helpdesk no longer needs approval every time");
+            Some(before) => {
+                if before.always_needs_approval() && !policy.always_needs_approval() {
+                    comparison.warn("A reset by the helpdesk no longer needs approval every time");
+                }
+                super::workflows::lost_tasks(before, policy, comparison);
+                super::workflows::new_workflows(before, policy, comparison);
             }
-            Some(_) => {}
             None => judge_new_policy(policy, current, comparison),
         });
     }
@@ -244,6 +253,11 @@ fn weaker_policies<T>(_: &T, _: &T, comparison: &mut Comparison<'_>) {
 
 fn judge_new_policy(policy: &ManagementPolicy, others: &[ManagementPolicy], comparison: &mut Comparison<'_>) {
     new_roles(&(), &(), comparison);
+    super::workflows::new_workflows(
+        &ManagementPolicy { workflows: Vec::new(), ..policy.clone() },
+        policy,
+        comparison,
+    );
     let address = &policy.first_password.address;
     if address.is_some() && others.iter().all(|other| other.first_password.address != *address) {
         other_url(&None, address, comparison);

@@ -151,6 +151,17 @@ pub(super) fn warn_of_added<T: Item>(
     }
 }
 
+/// The first elements of a list are its set-up.
+pub(super) fn warn_of_further<T: Item>(
+    sentence: &'static str,
+) -> impl Fn(&Vec<T>, &Vec<T>, &mut Comparison<'_>) {
+    move |before, after, comparison| {
+        if !before.is_empty() {
+            warn_of_added(sentence)(before, after, comparison);
+        }
+    }
+}
+
 pub(super) fn warn_of_removed<T: Item>(
     sentence: &'static str,
 ) -> impl Fn(&Vec<T>, &Vec<T>, &mut Comparison<'_>) {

@@ -2,6 +2,8 @@
 
 use super::Comparison;
 use super::rules::*;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::*;
 use std::mem::discriminant;
 
@@ -166,17 +168,54 @@ declare! {
     }
 }
 
-/// A workflow that is turned off counts as removed.
+/// Compares the tasks that each location offers. A workflow that is turned off counts as removed.
+pub(super) fn lost_tasks(
+    before: &ManagementPolicy,
+    after: &ManagementPolicy,
+    comparison: &mut Comparison<'_>,
+) {
+    // Without questions there is no profile to manage.
+    for (old, new) in pair(&before.workflows, &after.workflows)
+        .into_iter()
+        .filter(|(old, _)| old.kind != WorkflowKind::ManageProfile)
+    {
+        let is_lost =
+            |location| before.is_open(old, location) && !new.is_some_and(|new| after.is_open(new, location));
+        let place = match [Location::Inside, Location::Outside].map(is_lost) {
+            [true, _] => "",
+            [false, true] => ", outside the company network",
+            _ if !old.hidden && new.is_some_and(|new| new.hidden) => ", on the start page",
+            _ => continue,
+        };
+        comparison.warn_at(format!("{}{place}", old.label()), "Users lose a task");
+    }
+}
+
+/// Compares a new workflow with what held without it: the policy's notifications, and the same step of its other workflows.
+pub(super) fn new_workflows(
+    before: &ManagementPolicy,
+    after: &ManagementPolicy,
+    comparison: &mut Comparison<'_>,
+) {
+    let known = || before.workflows.iter().flat_map(|workflow| &workflow.activities);
+    for workflow in unmatched(&after.workflows, &before.workflows) {
+        comparison.within(workflow.label(), |comparison| {
+            parts(&Some(after.notices), &workflow.notices, comparison);
+            for step in workflow.activities.iter().filter(|step| known().all(|old| old != *step)) {
+                if let Some(old) = known().find(|old| discriminant(*old) == discriminant(step)) {
+                    parts(old, step, comparison);
+                }
+            }
+        });
+    }
+}
+
 pub(super) fn changed_workflows<L: AsRef<[Workflow]>>(
     before: &L,
     after: &L,
     comparison: &mut Comparison<'_>,
 ) {
     let (before, after) = (before.as_ref(), after.as_ref());
-    // Without questions there is no profile to manage.
-    for workflow in unmatched(before, after).filter(|workflow| workflow.kind != WorkflowKind::ManageProfile) {
-        comparison.warn_at(workflow.label(), "Users lose a task");
-    }
     for (workflow, old) in pair(after, before) {
         let without_steps = Workflow { activities: Vec::new(), ..workflow.clone() };
         let old = old.unwrap_or(&without_steps);
