@@ -9,7 +9,7 @@ use passquorum_domain::directory::{
     PersonQuery, UserRecord, implicit_upn,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
-use passquorum_domain::ports::takeover::{AccountClass, TakeoverGrant};
+use passquorum_domain::ports::takeover::{AccountClass, PendingResets, TakeoverGrant};
 use passquorum_domain::ports::{
     DirectoryError, DirectoryErrorKind, ListedUser, ObjectKind, ProfileFilter, UserFilter, UserLookup,
     UserPages,
@@ -40,7 +40,7 @@ pub struct MemoryDomain<P = String> {
     /// Reported for every user, but not enforced.
     pub takeovers: Option<(Vec<AccountClass>, Vec<TakeoverGrant>)>,
     /// Reported as they are set.
-    pub resets: Option<BTreeMap<ObjectGuid, Timestamp>>,
+    pub resets: Option<PendingResets>,
 }
 
 impl<P: StoredPassword> MemoryDomain<P> {

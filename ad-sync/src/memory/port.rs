@@ -322,10 +322,10 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         users: &[ObjectGuid],
     ) -> Result<Option<PendingResets>, DirectoryError> {
         let users = users.to_vec();
-        self.read("read attributes", ReadKind::Plain, move |domain, now| {
+        self.read("read attributes", ReadKind::Plain, move |domain, _| {
             let mut resets = domain.resets.clone();
-            resets.iter_mut().for_each(|resets| resets.retain(|user, _| users.contains(user)));
-            Ok(resets.map(|reset_at| PendingResets { now, reset_at }))
+            resets.iter_mut().for_each(|resets| resets.reset_at.retain(|user, _| users.contains(user)));
+            Ok(resets)
         })
         .await
     }

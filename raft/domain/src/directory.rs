@@ -98,10 +98,12 @@ impl DistinguishedName {
         self.normalized().is_within(&ancestor.normalized())
     }
 
-    /// The value of its first part, unescaped and in lower case.
+    /// The value of its first part, unescaped.
     #[must_use]
     pub fn first_value(&self) -> Option<String> {
-        normalize_dn(&self.0).into_iter().flatten().next().map(|(_, value)| value)
+        Some(unescape_value(
+            split_unescaped(&self.0, &[',', ';', '+']).first()?.split_once('=')?.1.trim_start(),
+        ))
     }
 
     /// Its values below the domain, from the top, such as `Sales › North`. A domain has its DNS name.

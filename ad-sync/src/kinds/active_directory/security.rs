@@ -117,6 +117,7 @@ pub(crate) enum AccessDecision {
 pub(super) struct AclEntry {
     flags: u8,
     allows: bool,
+    is_object: bool,
     /// Whether the entry applies only under a condition.
     is_conditional: bool,
     mask: u32,
@@ -153,6 +154,7 @@ impl SecurityDescriptor {
             vec![AclEntry {
                 flags: 0,
                 allows: true,
+                is_object: false,
                 is_conditional: false,
                 mask: GENERIC_ALL,
                 object: None,
@@ -221,13 +223,20 @@ impl AclEntry {
         self.allows && self.is_about(mask, objects)
     }
 
+    /// Samba grants whatever is asked as soon as an object entry with extended rights matches.
+    pub(super) fn widen_for_samba(&mut self) {
+        if self.allows && self.is_object && self.mask & CONTROL_ACCESS != 0 {
+            self.mask |= WRITE_PROPERTY | WRITE_DAC | WRITE_OWNER;
+        }
+    }
+
     pub(super) fn surely_denies(&self) -> bool {
         !self.allows && !self.is_conditional
     }
 
     /// Apart from where it applies.
     pub(super) fn is_like(&self, other: &Self) -> bool {
-        *self == Self { flags: self.flags, ..other.clone() }
+        *self == Self { flags: self.flags, is_object: self.is_object, ..other.clone() }
     }
 
     pub(super) fn is_full_control(&self) -> bool {
@@ -264,7 +273,7 @@ impl AclEntry {
         // Revision, number of parts, six bytes of authority, and four for each part (MS-DTYP 2.4.2.2).
         let length = 8 + 4 * usize::from(*bytes.get(offset + 1)?);
         let sid = bytes.get(offset..offset + length)?.to_vec();
-        Some(Some(Self { flags, allows, is_conditional, mask, object, sid }))
+        Some(Some(Self { flags, allows, is_object, is_conditional, mask, object, sid }))
     }
 }
 

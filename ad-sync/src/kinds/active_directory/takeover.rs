@@ -9,6 +9,7 @@ use self::access_list::{AccessList, Right};
 use self::principals::Principals;
 use super::security::{self, DESCRIPTOR_ATTR, Sid};
 use super::self_rights::read_schema_ids;
+use super::test_objects::is_samba;
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use futures::future::try_join_all;
@@ -31,6 +32,8 @@ pub(crate) async fn read(
     base: &DistinguishedName,
     query: &TakeoverQuery,
 ) -> Result<Takeovers, LdapRequestError> {
+    let is_samba =
+        connection.read("", filter::ANY_OBJECT, &["vendorName"]).await?.as_ref().is_some_and(is_samba);
     let mut rights = Right::on_users();
     for attribute in &query.attributes {
         rights.push(Right::to_write(attribute, read_schema_ids(connection, attribute).await?));
@@ -38,13 +41,16 @@ pub(crate) async fn read(
     let users = read_users(connection, base, &query.users).await?;
     let users: Vec<_> = users
         .into_iter()
-        .filter_map(|(bytes, sharers)| Some((AccessList::parse(&bytes)?, sharers)))
+        .filter_map(|(bytes, sharers)| Some((AccessList::parse(&bytes, is_samba)?, sharers)))
         .collect();
     let parents =
         users.iter().flat_map(|(_, sharers)| sharers.keys()).filter_map(|(parent, _)| parent.clone());
-    let containers =
-        read_containers(connection, parents.flat_map(|parent| ancestors(connection, Some(parent))).collect())
-            .await?;
+    let containers = read_containers(
+        connection,
+        is_samba,
+        parents.flat_map(|parent| ancestors(connection, Some(parent))).collect(),
+    )
+    .await?;
     let lists = users.iter().map(|(list, _)| list).chain(containers.values());
     let sids = lists.flat_map(|list| list.trustees(&rights)).cloned().collect();
     let principals = Principals::read(connection, sids, &query.operators).await?;
@@ -159,6 +165,7 @@ async fn read_users(
 /// Fails if one is hidden, since its rights would be missing from the result.
 async fn read_containers(
     connection: &LdapConnection,
+    is_samba: bool,
     names: BTreeSet<DistinguishedName>,
 ) -> Result<BTreeMap<DistinguishedName, AccessList>, LdapRequestError> {
     let read = |name: DistinguishedName| async move {
@@ -173,7 +180,8 @@ async fn read_containers(
                 controls,
             )
             .await?;
-        let list = found.first().and_then(|entry| AccessList::parse(entry.values(DESCRIPTOR_ATTR).pop()?));
+        let list =
+            found.first().and_then(|entry| AccessList::parse(entry.values(DESCRIPTOR_ATTR).pop()?, is_samba));
         Ok::<_, LdapRequestError>((
             name,
             list.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?,

@@ -3,6 +3,7 @@
 use super::rights::RESET_PASSWORD_RIGHT;
 use super::state::ACCOUNT_DISABLED;
 use super::{password, security};
+use crate::connection::LdapEntry;
 use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::{NewAttributes, TestUser, single_valued};
@@ -24,10 +25,13 @@ const DENY_RIGHT_ACE: [u8; 12] = [6, 0, 40, 0, 0, 1, 0, 0, 1, 0, 0, 0];
 pub(super) async fn describe_server(connection: &LdapConnection) -> Result<String, LdapRequestError> {
     const FUNCTIONAL_LEVEL_ATTR: &str = "domainControllerFunctionality";
     let root = connection.read("", filter::ANY_OBJECT, &["vendorName", FUNCTIONAL_LEVEL_ATTR]).await?;
-    let is_samba =
-        root.as_ref().and_then(|root| root.text("vendorName")).is_some_and(|vendor| vendor.contains("Samba"));
+    let is_samba = root.as_ref().is_some_and(is_samba);
     let level = root.and_then(|root| root.number(FUNCTIONAL_LEVEL_ATTR)).unwrap_or_default();
     Ok(format!("{}, functional level {level}", if is_samba { "Samba" } else { "Windows" }))
+}
+
+pub(super) fn is_samba(root: &LdapEntry) -> bool {
+    root.text("vendorName").is_some_and(|vendor| vendor.contains("Samba"))
 }
 
 /// The attributes that a user has in AD LDS too.

@@ -220,7 +220,7 @@ pub fn notes(audit: &RightsAudit) -> Vec<String> {
     }
     if !audit.usual_holders.is_empty() {
         notes.push(format!(
-            "As in every domain, these have such rights: {}.",
+            "These have such rights by design: {}.",
             Vec::from_iter(audit.usual_holders.iter().cloned()).join(", ")
         ));
     }

@@ -5,7 +5,6 @@ use crate::daily_tasks::{finish, leader};
 use crate::staff::administrator;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::takeover::{AccountClass, TakeoverGrant, TakeoverRight};
-use std::collections::BTreeMap;
 
 const ADVICE: &str = "Operators can reset passwords in the directory itself";
 const ROW: &str = "Users on whom operators have rights in the directory";
@@ -25,6 +24,7 @@ fn grant(world: &World, right: TakeoverRight, are_operators: bool) {
 /// Each day has another leader.
 async fn check_next_day(world: &World, term: u64) {
     world.clock.forward(Span::days(1));
+    world.directory.domain().resets.get_or_insert_default().now = world.ports().now();
     finish(world, &leader(world, term).0).await;
 }
 
@@ -61,7 +61,7 @@ async fn a_reset_elsewhere_counts_once_as_the_helpdesks_and_ours_never() {
             (user.record.status.must_change_password, user.record.password_set) = (true, None)
         });
         let guid = world.directory.user(name).record.user.guid;
-        world.directory.domain().resets.get_or_insert_with(BTreeMap::new).insert(guid, world.ports().now());
+        world.directory.domain().resets.get_or_insert_default().reset_at.insert(guid, world.ports().now());
     };
     note_reset("bob");
     check_next_day(&world, 1).await;

@@ -60,9 +60,10 @@ pub(super) struct AccessList {
 }
 
 impl AccessList {
-    pub(super) fn parse(bytes: &[u8]) -> Option<Self> {
+    pub(super) fn parse(bytes: &[u8], is_samba: bool) -> Option<Self> {
         let owner = security::owner_sid(bytes)?.to_vec();
         let mut entries = SecurityDescriptor::parse(bytes)?.into_entries(EVERYONE.into());
+        entries.iter_mut().filter(|_| is_samba).for_each(AclEntry::widen_for_samba);
         let mut has_implicit_rights = true;
         for entry in entries.iter_mut().filter(|entry| entry.applies() && entry.sid == OWNER_RIGHTS) {
             entry.sid.clone_from(&owner);
