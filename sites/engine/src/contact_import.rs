@@ -185,9 +185,10 @@ pub async fn import(
             _ => ChangeKind::Changed,
         };
         report.changes.push(RowChange { line: row.line, user: row.user.logon_name.clone(), change });
-        // A disputed contact may be a thief's, who must get no link.
+        // A contact that does not serve may be a thief's or a typing mistake, and must get no link.
+        let serving = current.filter(|_| state.serving_contact(subject, ports.now()).is_some());
         let former =
-            notice.map_or(current, |notice| notice.former).filter(|_| !state.is_contact_suspended(subject));
+            notice.map_or(serving, |notice| notice.former).filter(|_| !state.is_contact_suspended(subject));
         let notice = Some(PendingNotice { former, ..row.user.notice.clone() });
         changes.push((subject, ContactContent { contact: row.contact.clone(), notice }));
     }

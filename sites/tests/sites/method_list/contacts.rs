@@ -193,3 +193,27 @@ async fn nothing_is_recorded_before_an_upgrade_is_finalised() {
     let result = contact_import::import(&world.ports(), &Actor::Realm, &[row("alice", HOME)], false).await;
     assert_eq!(result.err().map(|error| error.code), Some(ErrorCode::UpgradeUnfinished));
 }
+
+#[tokio::test]
+async fn a_disputed_or_mistyped_contact_never_serves_and_gets_no_link() {
+    let world = recommended();
+    let alice = subject(&world, "alice");
+    for contact in ["mistyped@home.example", "first@home.example", "second@home.example"] {
+        world.clock.forward(Span::minutes(1));
+        record(&world, "alice", contact).await;
+        let notice = letters(&world).remove(0).text;
+        assert_eq!(recipients(&world), ["alice@corp.example"]);
+        if !contact.starts_with("mistyped") {
+            let (mut browser, link) = (
+                Browser::new(world.node("n1")),
+                notice.lines().find(|line| line.contains(OBJECTION_PATH)).unwrap(),
+            );
+            browser.get(OBJECTION_PATH).await;
+            browser.submit(OBJECTION_PATH, &[("link", link)]).await;
+            assert_eq!(world.consensus.state().contact_objection(alice), Some(world.clock.now()));
+            send_all(&world);
+        }
+    }
+    clear_objection(&world.ports(), &Actor::Realm, &LoginName::parse("alice").unwrap()).await.unwrap();
+    assert_eq!(world.consensus.state().contact(alice), None);
+}

@@ -117,12 +117,13 @@ impl ApplyContext<'_> {
     fn suspend_contact(&mut self, objection: NewObjection) -> Result<(), Rejection> {
         let NewObjection { subject, notified_at, alerts, .. } = objection;
         self.check_link_age(notified_at)?;
-        match self.state.contact_objections.get(&subject) {
-            Some(earlier) if earlier.is_open => return Ok(()),
-            Some(earlier) if notified_at <= earlier.at => return Err(Rejection::TokenInvalid),
-            _ => {}
+        if let Some(earlier) =
+            self.state.contact_objections.get(&subject).filter(|earlier| notified_at <= earlier.at)
+        {
+            return if earlier.is_open { Ok(()) } else { Err(Rejection::TokenInvalid) };
         }
-        let objection = ContactObjection { at: self.at.max(notified_at), is_open: true };
+        let disputed = self.state.contact(subject).map(|contact| contact.id);
+        let objection = ContactObjection { at: self.at.max(notified_at), is_open: true, disputed };
         self.state.edit().contact_objections().insert(subject, objection);
         self.audit(AuditEvent::Contact(ContactEvent::Suspended), Some(subject));
         self.queue_notices(subject, alerts);
@@ -131,8 +132,14 @@ impl ApplyContext<'_> {
 
     /// Returns whether one was open.
     pub(super) fn clear_contact_objection(&mut self, subject: KeyedHash) -> bool {
-        let Some(at) = self.state.contact_objection(subject) else { return false };
-        self.state.edit().contact_objections().insert(subject, ContactObjection { at, is_open: false });
+        let Some(&open) = self.state.contact_objections.get(&subject).filter(|objection| objection.is_open)
+        else {
+            return false;
+        };
+        if self.state.contact(subject).is_some_and(|contact| Some(contact.id) == open.disputed) {
+            self.state.edit().contacts().remove(&subject);
+        }
+        self.state.edit().contact_objections().insert(subject, ContactObjection { is_open: false, ..open });
         true
     }
 
