@@ -5173,7 +5173,7 @@ components:
     RightHolder:
       type: object
       additionalProperties: false
-      required: [name, rights, ou, on_each_user, users, everybody, accounts, operators, remedy]
+      required: [name, rights, ou, single_users, users, everybody, accounts, operators, remedy]
       properties:
         name: {type: string, description: 'The DN of a group or account, or else its name or SID.'}
         rights:
@@ -5183,7 +5183,7 @@ components:
               - {type: string, x-extensible-enum: [full-control, reset-password, modify-permissions, modify-owner, owner]}
               - {type: object, additionalProperties: false, required: [write], properties: {write: {type: string, description: An attribute.}}}
         ou: {type: string}
-        on_each_user: {type: boolean, description: 'The rights are granted on single users in that OU, and not on the OU.'}
+        single_users: {type: array, items: {type: string}, description: The users in that OU on whose own entries the rights are granted. Empty if they are granted on the OU.}
         users: {type: integer, minimum: 0, description: The served users on whom they work.}
         everybody: {type: boolean, description: Every account of the domain is a member.}
         accounts: {type: array, items: {type: string}, description: The members whom nothing denies them.}

@@ -21,10 +21,12 @@ fn addresses(html: &str) -> Vec<&str> {
     ["href=\"", "action=\"", "src=\""].into_iter().flat_map(of).collect()
 }
 
-/// The tests' browser calls this for every page.
+/// The tests' browser calls this for every page. Only the step of an identity provider has to lead to that provider.
 pub(crate) fn check_page(path: &str, page: &Page) {
     let entry_point = ["/logon/", "/logon-old/"].into_iter().find(|start| path.starts_with(start));
-    if let Some(entry_point) = entry_point.filter(|_| page.html.contains("<body")) {
+    if let Some(entry_point) =
+        entry_point.filter(|_| page.html.contains("<body") && !page.html.contains("/authorize?"))
+    {
         stays_inside(page, entry_point);
     }
 }

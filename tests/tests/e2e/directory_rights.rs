@@ -65,7 +65,7 @@ async fn operators_rights_are_reported_and_only_resets_elsewhere_are_recorded_on
         "dn: CN=newcomer,OU=People,{BASE}\nchangetype: add\nobjectClass: user\nsAMAccountName: newcomer\n"
     );
     world.domain.modify(&newcomer).await.unwrap();
-    let is_old = tokio::time::sleep(NEW_ACCOUNT);
+
     let audit = async || world.realm.passquorum(1, &["policy", "audit"]).await.unwrap();
     let before = audit().await;
     assert!(
@@ -90,7 +90,7 @@ async fn operators_rights_are_reported_and_only_resets_elsewhere_are_recorded_on
 
     let (base, mut alice) = (world.base(1), Visitor::new());
     alice.register(&base, "alice", &seeded_password("alice"), ANSWERS).await;
-    is_old.await;
+    wait::last(NEW_ACCOUNT).await;
     world.domain.modify(&[reset("grace"), change("grace", FORCE)].concat()).await.unwrap();
     assert_eq!(check(&world, 1).await, [""; 0], "the first check only sets the start");
 

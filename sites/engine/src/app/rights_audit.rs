@@ -29,8 +29,8 @@ pub struct RightHolder {
     pub name: String,
     pub rights: BTreeSet<TakeoverRight>,
     pub ou: DistinguishedName,
-    /// Whether the rights are granted on single users in that OU, and not on the OU.
-    pub on_each_user: bool,
+    /// The users in that OU on whose own entries the rights are granted. Empty if they are granted on the OU.
+    pub single_users: BTreeSet<String>,
     /// The served users on whom they work.
     pub users: u64,
     /// Whether every account of the domain is a member.

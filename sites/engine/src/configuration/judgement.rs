@@ -16,8 +16,10 @@ use passquorum_domain::config::RealmConfig;
 pub(super) struct Judgement {
     /// In whole sentences.
     pub(super) warnings: Vec<String>,
-    /// Whom it helps, or that it affects nobody.
+    /// Who gains a reset.
     pub(super) note: Option<String>,
+    /// Whether people were compared, and nothing differs for any. It is unknown who is in a network.
+    pub(super) affects_nobody: bool,
     /// Whether a directory could not be listed. The plan then binds no more, so that it cannot lock the service account.
     pub(super) has_failed_listing: bool,
     /// See [`PeopleComparison::stranded`].
@@ -50,7 +52,10 @@ impl Judgement {
         warnings.extend(paths.into_sentences());
         Self {
             warnings,
-            note: people.note().filter(|_| comparison.affects_people),
+            note: people.describe_gains(),
+            affects_nobody: comparison.affects_people
+                && people.affects_nobody()
+                && current.general.inside_networks == next.general.inside_networks,
             has_failed_listing: !people.failures.is_empty(),
             stranded: people.stranded,
         }

@@ -12,6 +12,9 @@ use crate::profiles::former_profiles;
 use crate::users::listing::{self, Freshness};
 use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigProblem, ObjectDifference, RealmConfig, diff_configs};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::finding::Severity;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
@@ -68,7 +71,7 @@ impl ChangePlan {
         ports: &Ports,
         current: &RealmConfig,
         next: &RealmConfig,
-        Judgement { mut warnings, note, has_failed_listing, .. }: Judgement,
+        Judgement { mut warnings, note, affects_nobody, has_failed_listing, .. }: Judgement,
         describe: ProblemFormatter,
     ) -> Self {
         let differences = diff_configs(current, next);
@@ -93,6 +96,11 @@ impl ChangePlan {
         warnings.extend(super::availability::warnings(current, next));
         let mut notes = Vec::from_iter(note);
         notes.extend(describe_repairs(current, next, ports.now(), describe));
+        if affects_nobody && notes.is_empty() && warnings.is_empty() {
+            notes.push(
+                "No present user gets another policy or role, or gains or loses their reset.".to_owned(),
+            );
+        }
         notes.extend(save_warnings::unused_rule_notes(current, next));
         notes.extend(unlikely_values::network_ranges(current, next));
         notes.extend(retention_note(ports, current, next).await);
@@ -129,6 +137,21 @@ fn describe_repairs(
     let repaired = current.unusable_problems().into_iter().filter(|problem| !remaining.contains(problem));
     let mut notes =
         Vec::from_iter(repaired.map(|problem| format!("This repairs: {}.", describe(&problem, current))));
+    for (old, new) in current.policies.iter().filter_map(|old| Some((old, next.policy(old.id)?))) {
+        let offers = |policy: &ManagementPolicy, kind, location| {
+            policy.workflow(kind).is_some_and(|task| policy.is_open(task, location))
+        };
+        let is_gained = |task: &&Workflow| {
+            [Location::Inside, Location::Outside]
+                .into_iter()
+                .any(|at| offers(new, task.kind, at) && !offers(old, task.kind, at))
+        };
+        notes.extend(
+            new.workflows.iter().filter(is_gained).map(|task| {
+                format!("Users of the policy {} gain a task: {}.", new.name, task.display_name())
+            }),
+        );
+    }
     notes.extend(review::describe_closed_paths(current, next, now));
     notes
 }

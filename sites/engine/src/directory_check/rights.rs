@@ -25,6 +25,9 @@ pub(super) async fn audit(ports: &Ports, config: &RealmConfig, served: &[ServedU
     let mut audit = RightsAudit { checked_at: Some(ports.now()), ..RightsAudit::default() };
     let trusted: BTreeMap<_, _> =
         config.policies.iter().map(|policy| (policy.id, trusted_attributes(config, policy))).collect();
+    // A directory that does not answer keeps its last result.
+    let stored = |id| (id, ports.consensus.local_state().directory_check(id).operator_reach);
+    let mut reaches = BTreeMap::from_iter(config.user_connections().map(|connection| stored(connection.id)));
     for users in served {
         let connection = &users.listing.connection;
         let operators =
@@ -49,21 +52,24 @@ pub(super) async fn audit(ports: &Ports, config: &RealmConfig, served: &[ServedU
                 continue;
             }
         };
-        for (policy, count) in &reach {
-            *audit.operator_reach.entry(*policy).or_default() += count;
-        }
-        let is_new = ports.has_safe_defaults()
-            && ports.consensus.local_state().directory_check(connection.id).operator_reach != reach;
+        let is_new = reaches.insert(connection.id, reach.clone()).as_ref() != Some(&reach)
+            && ports.has_safe_defaults();
         if is_new && let Err(error) = commit(ports, connection.id, CheckResult::OperatorReach(reach)).await {
             tracing::warn!(failure = %error, "cannot store what operators can do in the directory; the next check tries again");
         }
+    }
+    for (policy, count) in reaches.into_values().flatten() {
+        *audit.operator_reach.entry(policy).or_default() += count;
     }
     audit.holders.sort_by_key(|holder| (holder.operators.is_empty(), Reverse(holder.users)));
     audit
 }
 
 pub(super) fn describe_failure(alias: &str, error: &DirectoryError) -> String {
-    format!("It is unknown who else can reset the users of {alias}: {error}.")
+    format!(
+        "It is unknown who else can reset the users of {alias}. Its directory failed: {}.",
+        error.explanation()
+    )
 }
 
 /// Whoever writes one of these chooses who proves or helps the user.
@@ -102,12 +108,14 @@ fn add_takeovers(
         let Some(parent) = users.first().and_then(|user| served.listing.find(*user)?.dn.parent()) else {
             continue;
         };
-        let mut counts = BTreeMap::<PolicyId, u64>::new();
-        users
-            .iter()
-            .filter_map(|user| served.policies.get(user))
-            .for_each(|policy| *counts.entry(*policy).or_default() += 1);
-        for (policy, count) in counts {
+        let mut by_policy = BTreeMap::<PolicyId, Vec<&str>>::new();
+        for (policy, account) in
+            users.iter().filter_map(|user| served.policies.get(user).zip(served.listing.find(*user)))
+        {
+            by_policy.entry(*policy).or_default().push(account.name());
+        }
+        for (policy, names) in by_policy {
+            let count = names.len() as u64;
             let is_trusted =
                 |attribute: &str| trusted.get(&policy).is_some_and(|names| names.contains(attribute));
             let grants = grants.iter().filter(
@@ -123,7 +131,10 @@ fn add_takeovers(
                 let key = (&grant.holder, ou.clone(), on_each_user);
                 let (row, members) =
                     rows.entry(key.clone()).or_insert_with(|| (new_row(grant, ou), BTreeSet::new()));
-                row.users += if counted.insert(key) { count } else { 0 };
+                if counted.insert(key) {
+                    row.users += count;
+                    row.single_users.extend(names.iter().filter(|_| on_each_user).map(ToString::to_string));
+                }
                 row.rights.insert(grant.right.clone());
                 members.extend(&grant.classes);
             }
@@ -149,7 +160,7 @@ fn new_row(grant: &TakeoverGrant, ou: &DistinguishedName) -> RightHolder {
         name: grant.holder.clone(),
         rights: BTreeSet::new(),
         ou: ou.clone(),
-        on_each_user: grant.granted_on.is_none(),
+        single_users: BTreeSet::new(),
         users: 0,
         everybody: grant.is_everybody,
         accounts: BTreeSet::new(),
@@ -167,8 +178,7 @@ fn remedy(row: &RightHolder, is_usual: bool) -> String {
     if is_usual {
         return format!("Take the operators' accounts out of {name}, and out of the groups in it.");
     }
-    let place =
-        if row.on_each_user { format!("each of these users in {}", row.ou) } else { row.ou.to_string() };
+    let place = if row.single_users.is_empty() { "that OU" } else { "those users" };
     let steps = [
         (
             row.rights.iter().any(|right| *right != TakeoverRight::Owner),
@@ -191,18 +201,20 @@ pub fn cells(row: &RightHolder) -> [String; 5] {
         .then(|| "every account".to_owned())
         .into_iter()
         .chain(row.accounts.difference(&row.operators).map(name));
-    let mut members = operators.chain(others);
-    let mut named = Vec::from_iter(members.by_ref().take(MAX_NAMED_ACCOUNTS));
-    named.extend(Some(members.count()).filter(|count| *count > 0).map(|count| format!("and {count} more")));
-    let place = if row.on_each_user { format!("single users in {}", row.ou) } else { row.ou.to_string() };
+    let members = list_first(operators.chain(others));
+    let place = if row.single_users.is_empty() {
+        row.ou.to_string()
+    } else {
+        format!("{} in {}", list_first(row.single_users.iter().cloned()), row.ou)
+    };
     let rights = Vec::from_iter(row.rights.iter().map(ToString::to_string)).join(", ");
-    [
-        short_name(&row.name),
-        rights,
-        place,
-        row.users.to_string(),
-        if named.is_empty() { "none found".to_owned() } else { named.join(", ") },
-    ]
+    [short_name(&row.name), rights, place, row.users.to_string(), members]
+}
+
+fn list_first(mut names: impl Iterator<Item = String>) -> String {
+    let mut first = Vec::from_iter(names.by_ref().take(MAX_NAMED_ACCOUNTS));
+    first.extend(Some(names.count()).filter(|count| *count > 0).map(|count| format!("and {count} more")));
+    if first.is_empty() { "none found".to_owned() } else { first.join(", ") }
 }
 
 /// The sentences below the table.

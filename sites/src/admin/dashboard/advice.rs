@@ -38,7 +38,7 @@ pub(super) fn collect(
     if reach > 0 {
         add(
             format!(
-                "Operators can reset passwords in the directory itself, without any check of the caller. Users: {reach}."
+                "Operators can reset passwords in the directory itself, for {reach} of the users and without any check of the caller."
             ),
             "See who has the right",
             RIGHTS_PAGE,

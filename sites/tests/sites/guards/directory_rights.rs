@@ -5,6 +5,9 @@ use crate::daily_tasks::{finish, leader};
 use crate::staff::administrator;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::takeover::{AccountClass, TakeoverGrant, TakeoverRight};
+use passquorum_sites::{SiteSettings, SourceLimits};
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::directory_check;
 
 const ADVICE: &str = "Operators can reset passwords in the directory itself";
 const ROW: &str = "Users on whom operators have rights in the directory";
@@ -49,6 +52,16 @@ async fn only_an_operators_right_that_works_lowers_the_rating() {
         let is_way_in = are_operators && is_listed;
         assert_eq!(root.get("/admin/").await.html.contains(ADVICE), is_way_in);
         assert_eq!(root.get(&format!("/admin/policies/{POLICY}")).await.html.contains(ROW), is_way_in);
+        assert_eq!(page.contains("alice, bob"), is_listed, "{page}");
+        world.directory.set_controller(crate::fakes::Controller::Down);
+        let unknown = directory_check::audit_rights(&App::new(
+            world.ports(),
+            SourceLimits::new(SiteSettings::new("n1").into()),
+        ))
+        .await
+        .unwrap();
+        assert_eq!((unknown.unknown.len(), unknown.operator_reach.contains_key(&POLICY)), (1, is_way_in));
+        world.directory.set_controller(crate::fakes::Controller::Up);
     }
 }
 
@@ -70,13 +83,13 @@ async fn a_reset_elsewhere_counts_once_as_the_helpdesks_and_ours_never() {
     note_reset("alice");
     check_next_day(&world, 2).await;
     let dashboard = async || administrator(&world).await.get("/admin/").await.html;
-    assert!(!dashboard().await.contains("Resets in the directory itself"));
+    assert!(!dashboard().await.contains(" in the directory</p>"));
     note_reset("alice");
     note_reset("bob");
     for term in [3, 4] {
         check_next_day(&world, term).await;
         let page = dashboard().await;
-        for text in ["At most <strong", "0 of 3 resets", "helpdesk’s: at least 2<"] {
+        for text in ["At most <strong", "0 of 3 resets", "At least 2 in the directory"] {
             assert!(page.contains(text), "{text} is missing in {page}");
         }
     }

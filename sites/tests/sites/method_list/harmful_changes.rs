@@ -35,6 +35,10 @@ const ATTEMPTED: [&str; 5] = [
     "policies.safeguards.outside_methods",
 ];
 
+/// A workflow that newly takes effect is judged by what it holds. `effects.rs` tests that.
+const NEW_WORKFLOW: [&str; 3] =
+    ["policies.workflows added", "policies.workflows filled", "policies.workflows.enabled on"];
+
 fn is_attempted(path: &str) -> bool {
     path == "policies"
         || ["administrators", "helpdesk", "policies.helpdesk.groups"]
@@ -173,7 +177,7 @@ async fn each_harmful_change_of_a_setting_warns_and_alerts_and_no_harmless_one_d
     for edit in edits.iter().filter(|edit| !is_attempted(&edit.path) && !is_always_on(&edit.path)) {
         for (change, [from, to]) in edit.directions.iter().zip([[&base, &edit.edited], [&edit.edited, &base]])
         {
-            if !seen.insert(change) {
+            if !seen.insert(change) || NEW_WORKFLOW.contains(&change.as_str()) {
                 continue;
             }
             let [from, to] = &[from, to].map(|config| simplify(config, change));

@@ -254,16 +254,16 @@ impl PeopleComparison {
         self.moves.keys().filter_map(|[from, to]| Some((current.policy((*from)?)?, next.policy((*to)?)?)))
     }
 
-    /// What needs no warning: who gains a reset, or that nothing differs for anybody.
-    pub(super) fn note(&self) -> Option<String> {
-        let (count, examples) =
-            (self.gained_resets.len(), list_first(&self.gained_resets, MAX_EXAMPLES, ", "));
-        match count {
-            0 => (!self.has_effect && self.failures.is_empty()).then(|| {
-                "No present user gets another policy or role, or gains or loses their reset.".to_owned()
-            }),
+    pub(super) fn affects_nobody(&self) -> bool {
+        !self.has_effect && self.failures.is_empty()
+    }
+
+    pub(super) fn describe_gains(&self) -> Option<String> {
+        let examples = list_first(&self.gained_resets, MAX_EXAMPLES, ", ");
+        match self.gained_resets.len() {
+            0 => None,
             1 => Some(format!("1 user can reset where they could not: {examples}.")),
-            _ => Some(format!("{count} users can reset where they could not: {examples}.")),
+            count => Some(format!("{count} users can reset where they could not: {examples}.")),
         }
     }
 

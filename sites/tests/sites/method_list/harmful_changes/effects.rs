@@ -133,6 +133,7 @@ async fn a_review_says_what_a_change_repairs_and_when_it_affects_nobody() {
     world.directory.create_group(with_denial.policies[0].scope[0].denied_groups[0].as_str());
     for (from, to, expected) in [
         (&without_reset, &base, "1 user can reset where they could not"),
+        (&without_reset, &base, "Users of the policy Everyone gain a task"),
         (&base, &without_reset, "This closes the way in"),
         (&base, &with_denial, "No present user gets another policy"),
     ] {

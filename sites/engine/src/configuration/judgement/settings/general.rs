@@ -2,7 +2,6 @@
 
 use super::Comparison;
 use super::LOSES_PROTECTION;
-use super::policies::other_url;
 use super::rules::*;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::languages::LanguageSettings;
@@ -16,6 +15,7 @@ use passquorum_domain::email::{
     EmailAddress, EmailSettings, EmailText, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
 use passquorum_domain::types::address::IpNetwork;
+use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::webhook::{EventGroup, Webhook};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +24,7 @@ const OTHER_LOGON_NAME: &str = "Users must enter another name";
 const OTHER_RECEIVER: &str = "Audit records go to another receiver";
 const FEWER_RECORDS: &str = "A receiver gets fewer audit records";
 const OTHER_DATABASE: &str = "The history moves to another database";
-const OTHER_HELP: &str = "Users who need help are sent to another address or number";
+const OTHER_HELP: &str = "Users who need help are sent to a new address or number";
 const SLOW_EMAIL: &str = "So few emails are sent that codes and notifications may come too late";
 pub(super) const OTHER_SENDER: &str = "Emails come from another address";
 const MIN_USUAL_EMAILS_PER_MINUTE: u32 = 10;
@@ -172,6 +172,11 @@ declare! {
         offered: harmless;
         texts: harmless;
     }
+}
+
+pub(super) fn other_url(before: &Option<SiteUrl>, after: &Option<SiteUrl>, comparison: &mut Comparison<'_>) {
+    let [before, after] = [before, after].map(|url| url.as_ref().map_or("the node's own", SiteUrl::as_str));
+    comparison.warn_at(format!("{after} instead of {before}"), OTHER_URL);
 }
 
 fn is_filled<T: AsRef<str>>(_: &T, after: &T) -> bool {

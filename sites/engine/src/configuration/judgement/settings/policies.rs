@@ -1,7 +1,7 @@
 //! The harmful changes of connections, roles and management policies.
 
 use super::LOSES_PROTECTION;
-use super::general::{OTHER_SENDER, other_texts};
+use super::general::{OTHER_SENDER, other_texts, other_url};
 use super::rules::*;
 use super::workflows::{FEWER_METHODS, NEW_METHOD, OFFLINE_RESET, SCRIPT};
 use super::{Comparison, passwords};
@@ -21,7 +21,6 @@ use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc::Date;
 use std::collections::BTreeSet;
@@ -276,11 +275,6 @@ fn judge_new_policy(policy: &ManagementPolicy, others: &[ManagementPolicy], comp
     if policy.workflows.iter().flat_map(|workflow| &workflow.activities).any(super::workflows::runs_code) {
         comparison.warn(SCRIPT);
     }
-}
-
-pub(super) fn other_url(before: &Option<SiteUrl>, after: &Option<SiteUrl>, comparison: &mut Comparison<'_>) {
-    let [before, after] = [before, after].map(|url| url.as_ref().map_or("the node's own", SiteUrl::as_str));
-    comparison.warn_at(format!("{after} instead of {before}"), OTHER_URL);
 }
 
 /// Without verification operators help anybody, so no way to verify a caller is a weaker one.
