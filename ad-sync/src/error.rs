@@ -114,7 +114,8 @@ pub fn classify_refusal(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
 /// What is wrong with the request itself.
 fn classify_request_fault(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     match (ldap, win32) {
-        (_, Some(0x52D)) => DirectoryErrorKind::PasswordPolicy,
+        // A password filter may answer with ERROR_ILL_FORMED_PASSWORD.
+        (_, Some(0x52C | 0x52D)) => DirectoryErrorKind::PasswordPolicy,
         (_, Some(0x56)) => DirectoryErrorKind::WrongPassword,
         // ERROR_DS_RANGE_CONSTRAINT
         (_, Some(0x2082)) | (ldap_code::ADMIN_LIMIT_EXCEEDED, _) => DirectoryErrorKind::TooLarge,
@@ -166,6 +167,7 @@ mod tests {
                 "PasswordPolicy",
                 0x52D,
             ),
+            (53, "0000052C: SvcErr: DSID-031A12D2, problem 5003", "PasswordPolicy", 0x52C),
             (19, "00000056: AtrErr: DSID-03191083, #1: 0: 00000056", "WrongPassword", 0x56),
             (19, "00000775: AtrErr: DSID-0, #1", "AccountLocked", 0x775),
             (

@@ -19,7 +19,7 @@ use crate::pool::{
     CHANGE_PASSWORD, CHECK_PASSWORD, ControllerLease, ControllerPreference, FIND_USER, LdapPool,
 };
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
-use crate::users::list::UserCursor;
+
 use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
 use passquorum_async_methods::async_methods;
@@ -456,14 +456,8 @@ impl Directory for LdapsDirectory {
     }
 
     async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let request = self.pool.run("list users", ControllerPreference::First, |lease| async move {
-            let mut cursor =
-                UserCursor::open(self.dialect, &lease.connection, &self.base, filter, &self.attributes)
-                    .await?;
-            // The first page is read here, where the pool can still try another controller.
-            let first_page =
-                cursor.next_page(ResponseOrigin { connection: self.connection, dc: lease.dc() }).await?;
-            Ok(LdapsUserPages { connection: self.connection, dc: lease.dc().to_owned(), cursor, first_page })
+        let request = self.pool.run("list users", ControllerPreference::First, |lease| {
+            LdapsUserPages::open(self, lease, filter)
         });
         Ok(Box::new(request.await?))
     }

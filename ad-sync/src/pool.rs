@@ -74,7 +74,7 @@ pub(crate) struct LdapPool {
 /// The controller on which a request runs, with the connection that the request uses.
 pub(crate) struct ControllerLease<'a> {
     pool: &'a LdapPool,
-    controller: Arc<PooledController>,
+    pub(crate) controller: Arc<PooledController>,
     /// The connection, bound as the access account.
     pub(crate) connection: LdapConnection,
 }

@@ -76,6 +76,7 @@ impl LdapDialect for AdLds {
         for user in users {
             let status = AccountStatus {
                 smart_card_required: false,
+                is_hidden: false,
                 locked: user.is_true(LOCKED_ATTR),
                 disabled: user.is_true(DISABLED_ATTR),
                 expired: state::has_expired(user, now),

@@ -182,6 +182,7 @@ impl StandardServer for Ds389 {
             .filter(|_| policy.maximum_age.is_some() && !is_epoch(EXPIRATION_TIME_ATTR));
         let status = AccountStatus {
             smart_card_required: false,
+            is_hidden: false,
             locked: parse_positive(user, RETRY_COUNT_ATTR).is_some_and(|failures| failures >= threshold)
                 && (is_epoch(UNLOCK_TIME_ATTR) || time_of(UNLOCK_TIME_ATTR).is_some_and(|end| now < end)),
             disabled: user.is_true(DISABLED_ATTR),

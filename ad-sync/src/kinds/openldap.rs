@@ -191,6 +191,7 @@ impl StandardServer for OpenLdap {
         let not_yet_valid = !is_over && time_of("pwdStartTime").is_some_and(|start| now < start);
         let status = AccountStatus {
             smart_card_required: false,
+            is_hidden: false,
             locked: !disabled && (is_idle || (user.text(LOCKED_TIME_ATTR).is_some() && !has_ended)),
             disabled,
             expired: is_over || not_yet_valid,

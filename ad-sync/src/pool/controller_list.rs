@@ -1,6 +1,6 @@
 //! The list of domain controllers, in the order in which requests try them. It follows the configuration. An entry for
 //! a DNS domain stands for the controllers that DNS names. Requests try a controller that did not answer last until it
-//! answers again. One that has refused what another then did comes behind the others for a while.
+//! answers again. One that has refused what another then did, or broken a list off, comes behind the others for a while.
 //!
 //! Invariants: each controller is listed once. It keeps the same [`PooledController`] value while it is listed, and so its
 //! connections and its state. A user's computer can only choose among controllers that the configuration or the
@@ -20,7 +20,7 @@ use tokio::time::Instant;
 const DNS_CACHE_TTL: Duration = Duration::from_secs(300);
 /// How long after a failed lookup a request asks DNS again.
 const LOOKUP_RETRY_DELAY: Duration = Duration::from_secs(2);
-/// How long a controller comes behind the others after one of them has done what it refused.
+/// How long a controller comes behind the others.
 const DEMOTION_TIME: Duration = Duration::from_secs(300);
 /// The most controllers to keep that only users' computers have named. Any caller can name one.
 const MAX_CLIENT_NAMED: usize = 16;
@@ -69,14 +69,18 @@ impl PooledController {
         self.is_unreachable() || self.is_unusable()
     }
 
-    fn is_demoted(&self) -> bool {
-        lock(&self.state).demoted_at.is_some_and(|at| at.elapsed() < DEMOTION_TIME)
+    fn demoted_at(&self) -> Option<Instant> {
+        lock(&self.state).demoted_at.filter(|at| at.elapsed() < DEMOTION_TIME)
+    }
+
+    pub(crate) fn demote(&self) {
+        lock(&self.state).demoted_at = Some(Instant::now());
     }
 
     /// This controller has done a request that those have refused.
     pub(super) fn prefer_to(&self, refusing: &[&Self]) {
         for other in refusing {
-            lock(&other.state).demoted_at = Some(Instant::now());
+            other.demote();
             lock(&self.state).demoted_at = None;
         }
     }
@@ -269,7 +273,7 @@ impl ControllerList {
             order.insert(position, (index, preferred));
         }
         let mut order: Vec<_> = order.into_iter().map(|(_, controller)| controller).collect();
-        order.sort_by_cached_key(|controller| (controller.is_last_resort(), controller.is_demoted()));
+        order.sort_by_cached_key(|controller| (controller.is_last_resort(), controller.demoted_at()));
         order
     }
 }

@@ -91,6 +91,8 @@ impl<'a> GroupTree<'a> {
     ) -> Result<Option<GroupMembers>, LdapRequestError> {
         let mut members = GroupMembers::default();
         let mut pending = groups.to_vec();
+        let domain =
+            DistinguishedName::parse(self.connection.domain()).ok().and_then(|name| name.dns_domain());
         while let Some(name) = pending.pop() {
             let group = self.groups.get(&DnHash::of(&name)).unwrap_or(&name);
             if !members.groups.insert(group.to_string()) {
@@ -103,6 +105,10 @@ impl<'a> GroupTree<'a> {
                 let hash = DnHash::of(&member);
                 pending.extend(self.groups.get(&hash).cloned());
                 members.names.insert(hash);
+                // A group of another domain is not read. A global catalog has it in the `memberOf` of this domain's users and groups.
+                if member.dns_domain() != domain && members.groups.insert(member.to_string()) {
+                    pending.extend(self.inner.get(member.as_str()).into_iter().flatten().cloned());
+                }
             }
             pending.extend(self.inner.get(group.as_str()).into_iter().flatten().cloned());
             members.accounts.extend(direct.accounts);

@@ -17,6 +17,7 @@ mod events;
 mod ldap_server;
 mod logons;
 mod markers;
+mod memberships;
 mod privileges;
 mod relay;
 mod results;

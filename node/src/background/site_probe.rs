@@ -14,10 +14,11 @@ use http::{Request, StatusCode, header};
 use passquorum_ad_sync::{PresentedChain, is_certified_for, unverified_config};
 use passquorum_containment::contain_async;
 use passquorum_domain::ports::{Clock as _, Consensus};
+use passquorum_domain::projections::expiries::WARNING_PERIOD;
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use rustls_pki_types::ServerName;
 use serde::{Deserialize, Serialize};
@@ -74,7 +75,11 @@ pub(crate) async fn run(consensus: Arc<dyn Consensus>, data: DataDir) {
         let mut expiries = Vec::new();
         for (url, result) in urls.into_iter().zip(results) {
             let kind = ExpiryKind::SiteCertificate;
-            expiries.extend(result.as_ref().ok().map(|at| Expiry { kind, subject: url.to_owned(), at: *at }));
+            expiries.extend(result.clone().ok().flatten().map(|at| Expiry {
+                kind,
+                subject: url.to_owned(),
+                at,
+            }));
             record(&mut records, url, result.err());
         }
         expiries.retain(|expiry| !is_presented_by_node(&board, expiry));
@@ -127,8 +132,9 @@ fn finding(url: &str, failure: &SiteFailure) -> Finding {
     Finding { impact, ..finding }.about(url).with_severity(Severity::Bad).with_effect(Effect::StopsSite)
 }
 
-/// Returns the end of the certificate. Its issuer is not judged, since browsers may trust one that this host does not.
-async fn request(url: &str) -> Result<Timestamp, SiteFailure> {
+/// Returns the end of the certificate, unless that is near only because its life is short. Its issuer is not judged, since browsers may
+/// trust one that this host does not.
+async fn request(url: &str) -> Result<Option<Timestamp>, SiteFailure> {
     let url: SiteUrl = url.parse().map_err(unreachable)?;
     let presented = PresentedChain::default();
     check_answer(&url, Arc::clone(&presented)).await.map_err(unreachable)?;
@@ -143,8 +149,14 @@ async fn request(url: &str) -> Result<Timestamp, SiteFailure> {
     } else if !is_certified_for(certificate, &url.host()) {
         Err(unreachable("its certificate is for another name"))
     } else {
-        Ok(validity.until)
+        Ok(is_end_worth_telling(validity.until.since(now), validity.until.since(validity.from))
+            .then_some(validity.until))
     }
+}
+
+/// ACME clients renew while a third of the life is left, or more.
+fn is_end_worth_telling(left: Span, life: Span) -> bool {
+    left > WARNING_PERIOD || left.0 < life.0 / 4
 }
 
 /// Whether a node answers at the URL, with whatever certificate.
@@ -190,7 +202,7 @@ mod tests {
         years: [i32; 2],
         status: u16,
         body: &str,
-    ) -> Result<Timestamp, SiteFailure> {
+    ) -> Result<Option<Timestamp>, SiteFailure> {
         let mut params = CertificateParams::new([name.to_owned()]).unwrap();
         [params.not_before, params.not_after] = years.map(|year| date_time_ymd(year, 1, 1));
         let key = KeyPair::generate().unwrap();
@@ -223,6 +235,13 @@ mod tests {
             let result = format!("{:?}", request_from(name, years, status, body).await);
             assert!(result.contains(expected), "{expected}: {result}");
         }
+    }
+
+    #[test]
+    fn a_short_lived_certificate_is_due_only_in_its_last_quarter() {
+        let told = [(6, 6), (2, 6), (1, 6), (13, 90), (60, 90)]
+            .map(|(left, life)| is_end_worth_telling(Span::days(left), Span::days(life)));
+        assert_eq!(told, [false, false, true, true, true]);
     }
 
     /// `+` is an answer, `-` a failure and `|` a restart.

@@ -357,6 +357,9 @@ pub struct AccountStatus {
     /// *Smart card is required*: the domain has replaced the password by a random one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub smart_card_required: bool,
+    /// The service account may not read what restricts the account, so the fields above may miss something.
+    #[serde(skip)]
+    pub is_hidden: bool,
 }
 
 impl AccountStatus {

@@ -9,4 +9,5 @@ pub mod mail;
 pub mod mirror;
 pub mod points;
 pub mod spare_voters;
+pub mod tasks;
 pub mod zones;

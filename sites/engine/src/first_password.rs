@@ -88,6 +88,7 @@ impl<'s> NewAccount<'s> {
         let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
             return Ok(Err(MessageKey("link-not-in-policy")));
         };
+        users::closed_account::check_readable(ports, &matched.record)?;
         let directory = &matched.directory;
         let user = &matched.record.user;
         if config.connection(user.connection).is_some_and(|connection| !connection.kind().is_windows_domain())

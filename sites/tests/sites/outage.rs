@@ -4,6 +4,7 @@ use crate::browser::*;
 use crate::fakes::*;
 use http::StatusCode;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult, TicketState};
+use passquorum_domain::types::time::Span;
 use std::time::Duration;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
@@ -113,7 +114,7 @@ async fn a_step_whose_recording_is_unsure_does_not_reach_the_directory() {
     world.consensus.set_quorum(Quorum::Whole);
     let page = browser.post(STEP, &NEW).await;
     assert_eq!(page.status, StatusCode::CONFLICT, "the first ticket may still be at work");
-    world.clock.forward(passquorum_domain::types::time::Span::minutes(2));
+    world.clock.forward(Span::minutes(2));
     let page = browser.post(STEP, &NEW).await;
     assert_eq!(page.heading(), "Your password has been changed");
 }
@@ -180,4 +181,20 @@ async fn a_repeated_form_does_not_deny_the_password_that_it_set() {
         assert_eq!(page.status, StatusCode::SERVICE_UNAVAILABLE);
         assert!(!page.html.contains("Nothing was changed"), "{}", page.html);
     }
+}
+
+#[tokio::test]
+async fn a_daily_task_that_keeps_waiting_is_a_finding_until_it_ends() {
+    let world = World::new();
+    let (tasks, _leadership) = crate::daily_tasks::leader(&world, 1);
+    world.clock.forward(Span::days(1));
+    let count_after = async |minutes| {
+        tasks.tick().await;
+        world.clock.forward(Span::minutes(minutes));
+        passquorum_domain::projections::tasks::findings(&world.consensus.state(), world.ports().now()).len()
+    };
+    world.directory.set_controller(Controller::Down);
+    assert_eq!([count_after(1).await, count_after(15).await], [0, 1]);
+    world.directory.set_controller(Controller::Up);
+    assert_eq!(count_after(1).await, 0);
 }

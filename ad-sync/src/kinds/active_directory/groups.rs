@@ -1,13 +1,14 @@
 //! Membership in a group is direct, through other groups, or as the primary group, which is in no `member` attribute.
 
 use super::security::Sid;
-use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter, guid_dn};
+use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::DirectMembers;
 use crate::users::identity;
 use crate::users::scope::{NamedEntries, read_object};
 use futures::future::join;
 use ldap3::Scope;
+use ldap3::controls::RawControl;
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::DirectoryErrorKind;
@@ -18,7 +19,8 @@ const TOKEN_GROUPS: &str = "tokenGroups";
 /// The bit of `groupType` that a distribution group lacks.
 pub(super) const SECURITY_ENABLED: i64 = 0x8000_0000;
 pub(super) const MAX_FILTER_TERMS: usize = 50;
-const MEMBERS_PER_RANGE: usize = 50_000;
+/// LDAP_SERVER_RANGE_RETRIEVAL_NOERR_OID: a range behind the last value is empty, and no error (MS-ADTS 3.1.1.3.4.1.22).
+const EMPTY_RANGES_OID: &str = "1.2.840.113556.1.4.1948";
 const MAX_MEMBERS: usize = 5_000_000;
 /// Administrator, krbtgt, Domain Admins, Domain Controllers, Schema Admins, Enterprise Admins, Read-only Domain Controllers, Key Admins
 /// and Enterprise Key Admins.
@@ -49,12 +51,24 @@ pub(crate) async fn read_members(
 ) -> Result<Option<DirectMembers>, LdapRequestError> {
     let mut members = DirectMembers::default();
     while members.names.len() < MAX_MEMBERS {
-        let first = members.names.len();
-        let range = format!("member;range={first}-{}", first + MEMBERS_PER_RANGE - 1);
-        let Some(entry) = read_object(connection, group, filter::ANY_OBJECT, &["objectSid", &range]).await?
-        else {
-            return Ok(None);
+        let entry = if members.names.is_empty() {
+            read_object(connection, group, filter::ANY_OBJECT, &["objectSid", "member"]).await?
+        } else {
+            let range = format!("member;range={}-*", members.names.len());
+            let controls = vec![RawControl { ctype: EMPTY_RANGES_OID.to_owned(), crit: false, val: None }];
+            connection
+                .search_with_controls(
+                    group.as_str(),
+                    Scope::Base,
+                    filter::ANY_OBJECT,
+                    &["objectSid", &range],
+                    1,
+                    controls,
+                )
+                .await?
+                .pop()
         };
+        let Some(entry) = entry else { return Ok(None) };
         let (names, has_more) = entry.ranged_texts("member");
         members.names.extend_from_slice(names);
         members.number = entry.values("objectSid").pop().and_then(relative_id).map(i64::from);
@@ -91,7 +105,7 @@ pub(crate) async fn read_memberships(
     }
     let is_in_token = |name| found.get(name).map(|group| sids.contains(&group.values("objectSid").concat()));
     let others: Vec<_> = groups.iter().filter(|name| is_in_token(name) == Some(false)).collect();
-    let chained = find_chained(connection, guid, &others).await?;
+    let chained = find_chained(connection, &user, &others).await?;
     let is_protected = is_protected(&user) || sids.iter().any(|sid| is_protected_sid(sid));
     let mut memberships = ScopeMemberships { is_protected, ..ScopeMemberships::default() };
     for name in groups {
@@ -101,18 +115,25 @@ pub(crate) async fn read_memberships(
     Ok(memberships)
 }
 
-/// The groups to which the user's `memberOf` leads. Unlike the token, it follows a distribution group into a security group. That is
-/// rare, so one request asks for all, and only a match is narrowed down.
+/// The groups to which the `memberOf` of the user or of their primary group leads. Unlike the token, it follows a distribution group into
+/// a security group. That is rare, so one request asks for all, and only a match is narrowed down.
 async fn find_chained<'g>(
     connection: &LdapConnection,
-    user: ObjectGuid,
+    user: &LdapEntry,
     groups: &[&'g DistinguishedName],
 ) -> Result<Vec<&'g DistinguishedName>, LdapRequestError> {
+    let sids = user.values("objectSid").into_iter().map(<[u8]>::to_vec).chain(primary_sid(user));
+    let starts = filter::any_of(sids.map(|sid| filter::with_sid(&sid)));
     let mut chained = Vec::new();
     let mut pending = Vec::from_iter((!groups.is_empty()).then_some(groups));
     while let Some(groups) = pending.pop() {
-        let filter = filter::any_of(groups.iter().copied().map(filter::member_in_chain));
-        if connection.read(&guid_dn(user), &filter, &["objectGUID"]).await?.is_some() {
+        let filter =
+            format!("(&{starts}{})", filter::any_of(groups.iter().copied().map(filter::member_in_chain)));
+        if !connection
+            .search(connection.domain(), Scope::Subtree, &filter, &["objectGUID"], 2)
+            .await?
+            .is_empty()
+        {
             match groups {
                 [group] => chained.push(*group),
                 _ => pending.extend(groups.chunks(groups.len().div_ceil(2))),

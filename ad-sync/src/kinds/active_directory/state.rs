@@ -46,6 +46,8 @@ pub(super) fn account_state(user: &LdapEntry, now: Option<i64>) -> AccountState 
             not_yet_valid: false,
             must_change_password: has_flag(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_change_required,
             smart_card_required: has_flag(ACCOUNT_CONTROL_ATTR, SMART_CARD_REQUIRED),
+            // Every account has both.
+            is_hidden: [ACCOUNT_CONTROL_ATTR, "accountExpires"].iter().any(|name| user.text(name).is_none()),
         },
         locked_at: user.number("lockoutTime").and_then(from_file_time).filter(|_| locked),
         password_set: user.number("pwdLastSet").and_then(from_file_time),

@@ -4,10 +4,10 @@ use super::{BreachStatus, NodeStatus, Readiness};
 use crate::keys::ca::validity_of_pem;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{ClusterStatus, Consensus, MemberStatus};
-use passquorum_domain::projections::expiries;
 use passquorum_domain::projections::findings::{
     Finding, FindingCode, NODE_BEHIND_REMEDY, Severity, clock_finding, leader_unreachable_finding, node_label,
 };
+use passquorum_domain::projections::{expiries, tasks};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
 use passquorum_domain::types::ids::NodeId;
@@ -83,6 +83,7 @@ impl FindingCollector {
             derived.extend(state.backup_status().findings(now));
         }
         derived.extend(state_findings(&state, status));
+        derived.extend(tasks::findings(&state, now));
         derived.extend(ca_rotation_finding(&state));
         board.set_derived(derived);
     }

@@ -7,7 +7,7 @@ use crate::types::health_report::{Expiry, ExpiryKind};
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
 
-const WARNING_PERIOD: Span = Span::days(14);
+pub const WARNING_PERIOD: Span = Span::days(14);
 /// A new CA must first reach every load balancer and client.
 const CA_WARNING_PERIOD: Span = Span::days(180);
 

@@ -108,6 +108,7 @@ finding_codes! {
     RegistrationDeadline, "registration-deadline", Note, "After the deadline, users need a temporary access code to register.";
     InvitationsHeld, "invitations-held", Note, "These users may not know that they have to register.";
     LeaversUnconfirmed, "leavers-unconfirmed", Note, "If these accounts return, their old methods still work.";
+    TaskWaiting, "task-waiting", Warning, "Invitations, reminders and counts may be late.";
     TokenCreatorLeft, "token-creator-left", Note, NO_IMPACT;
     OneVisitorAddress, "one-visitor-address", Note, "Users outside the company network may be treated as inside it, or the reverse.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
@@ -117,6 +118,7 @@ finding_codes! {
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT, StopsDirectory;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT, StopsDirectory;
     ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.", StopsDirectory;
+    HiddenFlags, "hidden-flags", Warning, "These users get no task, since their accounts may be disabled.";
     RehearsalFailed, "rehearsal-failed", Bad, "Users of this policy cannot reset on this node.", StopsPolicy;
     RehearsalSlow, "rehearsal-slow", Note, "Users may wait long for each page.";
     NobodyRegistered, "nobody-registered", Note, "Users who have not registered need the helpdesk for a reset.";

@@ -67,6 +67,7 @@ pub(super) async fn find_account(
     let exclusions = [
         (config.user_id(&record.user) == config.user_id(user), "is the user's own account"),
         (owner.record.status.disabled, "is disabled"),
+        (owner.record.status.is_hidden, "may be disabled: the service account cannot read that"),
         (!membership.restricting().is_empty(), "is in an excluded group"),
         (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),
         (

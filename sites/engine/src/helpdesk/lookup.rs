@@ -150,6 +150,7 @@ async fn load_status(
         (false, false) => PersonRegistration::NotRegistered,
     };
     let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
+    users::closed_account::check_readable(ports, record)?;
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let may_enforce_change = logon.enforces_change != Some(false);
     let mut status = PersonStatus {

@@ -11,7 +11,7 @@ use super::{RunContext, RunProgress, RunSubject};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::grants;
-use crate::users::closed_account::{closed_account_error, is_closed_for};
+use crate::users::closed_account::{check_readable, closed_account_error, is_closed_for};
 use passquorum_domain::authentication::grant::{Basis, GrantKind, MaskedAccount, MethodId, Party};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::policy::workflow::Activity;
@@ -62,6 +62,7 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
         return Ok(());
     }
     let account = context.read_account().await?;
+    check_readable(ports, &account)?;
     // A cookie of feature level 7 has no basis.
     let initial = basis.unwrap_or_else(|| ProofBasis::new(initial_mark, &account));
     let password = (!run_config.has_set_password).then_some(initial.password);

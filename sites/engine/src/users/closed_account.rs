@@ -1,10 +1,13 @@
-//! Disabled and expired accounts get no task.
+//! Disabled and expired accounts get no task, nor do those of which that is unknown.
 
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use passquorum_domain::directory::AccountStatus;
+use crate::ports::Ports;
+use passquorum_domain::directory::{AccountStatus, UserRecord};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::finding::{Effect, Finding, FindingCode};
+use passquorum_domain::types::time::Span;
 
 /// A workflow may enable a disabled account, but none moves its end.
 pub(crate) fn is_closed_for(status: AccountStatus, activities: &[Activity]) -> bool {
@@ -19,4 +22,24 @@ pub(crate) fn closed_account_error(status: AccountStatus) -> AppError {
         MessageKey("task-account-disabled")
     };
     AppError::new(ErrorCode::Forbidden).with_message(key)
+}
+
+/// A failure is a finding for an hour, or until another account of that OU can be read.
+pub(crate) fn check_readable(ports: &Ports, account: &UserRecord) -> Result<(), AppError> {
+    let (board, ou) =
+        (ports.consensus.board(), account.dn.parent().map(|ou| ou.to_string()).unwrap_or_default());
+    if !account.status.is_hidden {
+        board.clear_event(FindingCode::HiddenFlags, &ou);
+        return Ok(());
+    }
+    let what =
+        format!("The service account may not read userAccountControl or accountExpires of users in {ou}.");
+    let error = AppError::new(ErrorCode::DirectoryRefused).with_cause(&what);
+    let finding = Finding::new(
+        FindingCode::HiddenFlags,
+        what,
+        "Grant it the right to read both, or the property set Account restrictions.",
+    );
+    board.raise_for(finding.about(ou).with_effect(Effect::StopsSome), Span::hours(1));
+    Err(error)
 }

@@ -82,3 +82,28 @@ async fn administrators_see_logon_limits() {
     let explained = standing::explain(&world, "alice").await;
     assert_eq!(explained["standing"]["text"], "ordinary user, may log on only at certain hours");
 }
+
+#[tokio::test]
+async fn an_account_whose_flags_are_hidden_gets_no_task_and_raises_a_finding() {
+    let world = World::new();
+    crate::helpdesk_tasks::configure(&world, all());
+    crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let mut first_pages = Vec::new();
+    for is_hidden in [true, false] {
+        world.directory.edit("alice", |user| user.record.status.is_hidden = is_hidden);
+        let mut browser = Browser::new(world.node("n1"));
+        first_pages.push(start(&mut browser, "forgot-password", "alice").await.heading().to_owned());
+        assert_eq!(browser.post(STEP, &ANSWERS).await.heading() == "Choose a new password", !is_hidden);
+        let findings = world.ports().consensus.board().list();
+        assert_eq!(findings.iter().any(|finding| finding.code.as_str() == "hidden-flags"), is_hidden);
+        let reset = act(
+            &mut hilda(&world).await,
+            "/helpdesk/reset",
+            &named(&world, "alice", "1"),
+            &[("how", "made")],
+        )
+        .await;
+        assert_eq!(world.directory.user("alice").password == "Alice-0ld-Secret", is_hidden, "{}", reset.html);
+    }
+    assert_eq!(first_pages[0], first_pages[1]);
+}

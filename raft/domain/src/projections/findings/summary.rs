@@ -16,7 +16,9 @@ pub struct Assessment {
 /// The health of the whole realm as this node knows it. It needs no quorum.
 #[must_use]
 pub fn assess(consensus: &dyn Consensus) -> Assessment {
-    let (status, board, state) = (consensus.status(), consensus.board(), consensus.local_state());
+    let (mut status, board, state) = (consensus.status(), consensus.board(), consensus.local_state());
+    // Steps wait out an election, and so does this.
+    status.quorum |= consensus.is_keeping_up();
     let mut all = combine(status.clone(), &board);
     let mut ready = board.peers();
     ready.insert(status.node, board.own());

@@ -8,6 +8,7 @@ use crate::run::RunSubject;
 use crate::self_service::dry_run::{DryRunRequest, DryRunStep, simulate_run};
 use crate::self_service::engine::start::{NotServedReason, RequestedUser, resolve_user};
 use crate::self_service::tasks::RequestedTask;
+use crate::users::closed_account::check_readable;
 use crate::visitor::Visitor;
 use crate::visitor::origin::UNKNOWN_ADDRESS;
 use futures::future::BoxFuture;
@@ -62,6 +63,7 @@ async fn try_reset(app: &App, user: &UserRef) -> Result<TrialOutcome, AppError> 
         Ok(record) if record.status.is_closed() => return Ok(TrialOutcome::Skipped),
         record => record?,
     };
+    check_readable(ports, &record)?;
     let Some(name) = read_login_name(config, &*directory, &record).await? else {
         return Ok(TrialOutcome::NotServed);
     };

@@ -10,7 +10,7 @@ use passquorum_domain::directory::{DistinguishedName, NormalizedDn, PersonQuery,
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter,
+    Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeSet;
@@ -53,23 +53,25 @@ pub(crate) async fn read_listing(
     let attributes = content.attributes.clone();
     let filter =
         UserFilter { with_details: true, attributes, groups: groups.clone(), ..UserFilter::default() };
-    let mut pages = directory.list_users(&filter).await?;
-    groups.retain(|group| !pages.unknown_groups().contains(group));
-    let reader = AccountReader {
-        ports,
-        connections: &connections,
-        groups: &groups,
-        ous: ous.iter().map(DistinguishedName::normalized).collect(),
-    };
-    let mut accounts = Vec::new();
-    while let Some(page) = pages.next_page().await? {
-        for account in page.into_iter().map(|listed| reader.read(listed)) {
-            let unchanged =
-                previous.and_then(|previous| previous.find(account.guid)).filter(|old| ***old == account);
-            accounts.push(unchanged.map_or_else(|| Arc::new(account), Arc::clone));
+    let mut may_restart = true;
+    let mut accounts = loop {
+        let pages = directory.list_users(&filter).await?;
+        groups.clone_from(&filter.groups);
+        groups.retain(|group| !pages.unknown_groups().contains(group));
+        let reader = AccountReader {
+            ports,
+            connections: &connections,
+            groups: &groups,
+            ous: ous.iter().map(DistinguishedName::normalized).collect(),
+        };
+        match reader.read_all(pages, previous).await {
+            // A controller may drop a list at any time. The next one begins at another, if there is one.
+            Err(error) if std::mem::take(&mut may_restart) => {
+                tracing::warn!(%error, "a listing broke off; starting it again")
+            }
+            accounts => break accounts?,
         }
-    }
-    drop(pages);
+    };
     // A group or OU that was renamed meanwhile would seem to have lost members.
     if objects::locate(&known, directory, &names).await? != present {
         let (reason, retry) = (DirectoryErrorKind::Changed, RetrySafety::Safe);
@@ -121,6 +123,22 @@ struct AccountReader<'a> {
 }
 
 impl AccountReader<'_> {
+    async fn read_all(
+        &self,
+        mut pages: Box<dyn UserPages>,
+        previous: Option<&Listing>,
+    ) -> Result<Vec<Arc<ListedAccount>>, DirectoryError> {
+        let mut accounts = Vec::new();
+        while let Some(page) = pages.next_page().await? {
+            for account in page.into_iter().map(|listed| self.read(listed)) {
+                let unchanged =
+                    previous.and_then(|previous| previous.find(account.guid)).filter(|old| ***old == account);
+                accounts.push(unchanged.map_or_else(|| Arc::new(account), Arc::clone));
+            }
+        }
+        Ok(accounts)
+    }
+
     fn read(&self, mut listed: ListedUser) -> ListedAccount {
         let dn = listed.dn.normalized();
         let groups = self.groups.iter().map(|group| listed.groups.contains(group));
