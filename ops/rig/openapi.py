@@ -466,6 +466,7 @@ class Recipes:
     def showMirror(self): self.get("showMirror")
     def countUsers(self): self.get("countUsers", query={"names": "true"})
     def dailyTasks(self): self.get("dailyTasks")
+    def directoryRights(self): self.get("directoryRights")
     def scriptRuns(self): self.get("scriptRuns")
 
     def auditRecords(self):
@@ -1041,6 +1042,9 @@ class Recipes:
         self.get("explainUser", body={"name": "alice"}, headers={"Content-Type": "text/xml"})
 
     def getControllers(self): self.get("getControllers")
+
+    def importContacts(self):
+        self.get("importContacts", body={"rows": [{"user": "nobody-at-all", "contact": "nobody@home.example"}], "dry_run": True})
 
     def explainPasswordRules(self):
         if not self.get("explainPasswordRules", body={"name": "alice"}).json()["rules"]:

@@ -26,8 +26,8 @@ const MAX_ROWS: usize = 100_000;
 const MAX_CELL_LEN: usize = 400;
 /// A family may share one. More is a placeholder or a front desk.
 const MAX_USERS_PER_CONTACT: usize = 3;
-const SUSPENDED_ERROR: &str = "the user has objected to their contact, so none serves. Ask them, and then clear the \
-    objection on their page or with passquorum user clear-objection";
+const SUSPENDED_ERROR: &str = "the user has objected to their contact, so this row is left out. Ask them for the right one, \
+    clear the objection on their page or with passquorum user clear-objection, and import again";
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -166,6 +166,7 @@ pub async fn import(
         let subject = row.user.subject;
         if row.contact.is_some() && state.contact_objection(subject).is_some() {
             problems.push(row.problem(SUSPENDED_ERROR));
+            continue;
         }
         let stored = state.contact(subject).and_then(|stored| ContactContent::open(ports, subject, stored));
         let ContactContent { contact: current, notice } =

@@ -37,7 +37,7 @@ fn stays_inside(page: &Page, entry_point: &str) {
         |address: &str| [entry_point, "/static/", "#", "?"].iter().any(|start| address.starts_with(start));
     let leads_out: Vec<_> = addresses(&page.html).into_iter().filter(|address| !stays(address)).collect();
     assert!(leads_out.is_empty() && !addresses(&page.html).is_empty(), "{leads_out:?}");
-    for word in ["target=", "download", "window.open", "mailto:", "http://", "https://"] {
+    for word in ["target=", "download", "window.open", "mailto:"] {
         assert!(!page.html.contains(word), "{word}: {}", page.html);
     }
 }

@@ -43,7 +43,7 @@ pub(super) async fn run(PolicyAuditArgs { output, check, steps }: &PolicyAuditAr
                 print_line(&format!("  {line}"))?;
             }
         }
-        let time = rights.checked_at.map(|at| format!(", read at {}", utc::format(at))).unwrap_or_default();
+        let time = rights.checked_at.map(|at| format!(", as of {}", utc::format(at))).unwrap_or_default();
         print_line(&format!("Who else can take these accounts over in the directory{time}"))?;
         for line in format_rights(&rights) {
             print_line(&format!("  {line}"))?;

@@ -63,8 +63,6 @@ pub struct ContactObjection {
     /// It uses up the links of all notices up to this time.
     pub at: Timestamp,
     pub is_open: bool,
-    /// The contact that was on record then. Clearing the objection removes it.
-    pub disputed: Option<CredentialId>,
 }
 
 impl ContactObjection {

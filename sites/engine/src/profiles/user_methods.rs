@@ -233,8 +233,7 @@ pub async fn clear_objection(
         ));
     }
     let state = ports.consensus.local_state();
-    let mut cleared = state.suspended_methods(subject);
-    cleared.extend(state.contact_objection(subject).map(|_| MethodId::RecordedContact));
+    let cleared = state.suspended_methods(subject);
     let mut emails = PromisedEmails::default();
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
     // An objection to a contact has locked nothing.

@@ -157,6 +157,8 @@ async fn an_objection_suspends_only_the_contact_and_no_import_lifts_that() {
     world.clock.forward(Span::days(30));
     assert_ne!(begin_registration(&world).await.1.heading(), CODE_PAGE);
     clear_objection(&world.ports(), &Actor::Realm, &LoginName::parse("alice").unwrap()).await.unwrap();
+    assert_ne!(begin_registration(&world).await.1.heading(), CODE_PAGE);
+    record_and_wait(&world, HOME).await;
     assert_eq!(begin_registration(&world).await.1.heading(), CODE_PAGE);
 }
 
@@ -198,22 +200,19 @@ async fn nothing_is_recorded_before_an_upgrade_is_finalised() {
 async fn a_disputed_or_mistyped_contact_never_serves_and_gets_no_link() {
     let world = recommended();
     let alice = subject(&world, "alice");
-    for contact in ["mistyped@home.example", "first@home.example", "second@home.example"] {
-        world.clock.forward(Span::minutes(1));
-        record(&world, "alice", contact).await;
-        let notice = letters(&world).remove(0).text;
-        assert_eq!(recipients(&world), ["alice@corp.example"]);
-        if !contact.starts_with("mistyped") {
-            let (mut browser, link) = (
-                Browser::new(world.node("n1")),
-                notice.lines().find(|line| line.contains(OBJECTION_PATH)).unwrap(),
-            );
-            browser.get(OBJECTION_PATH).await;
-            browser.submit(OBJECTION_PATH, &[("link", link)]).await;
-            assert_eq!(world.consensus.state().contact_objection(alice), Some(world.clock.now()));
-            send_all(&world);
-        }
-    }
+    record(&world, "alice", "mistyped@home.example").await;
+    send_all(&world);
+    record(&world, "alice", "thief@home.example").await;
+    let notice = letters(&world).remove(0).text;
+    assert_eq!(recipients(&world), ["alice@corp.example"]);
+    let (mut browser, link) =
+        (Browser::new(world.node("n1")), notice.lines().find(|line| line.contains(OBJECTION_PATH)).unwrap());
+    browser.get(OBJECTION_PATH).await;
+    browser.submit(OBJECTION_PATH, &[("link", link)]).await;
+    assert!(
+        record(&world, "alice", HOME).await.changes.is_empty()
+            && world.consensus.state().contact(alice).is_some()
+    );
     clear_objection(&world.ports(), &Actor::Realm, &LoginName::parse("alice").unwrap()).await.unwrap();
     assert_eq!(world.consensus.state().contact(alice), None);
 }

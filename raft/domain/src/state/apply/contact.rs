@@ -122,24 +122,18 @@ impl ApplyContext<'_> {
         {
             return if earlier.is_open { Ok(()) } else { Err(Rejection::TokenInvalid) };
         }
-        let disputed = self.state.contact(subject).map(|contact| contact.id);
-        let objection = ContactObjection { at: self.at.max(notified_at), is_open: true, disputed };
+        let objection = ContactObjection { at: self.at.max(notified_at), is_open: true };
         self.state.edit().contact_objections().insert(subject, objection);
         self.audit(AuditEvent::Contact(ContactEvent::Suspended), Some(subject));
         self.queue_notices(subject, alerts);
         Ok(())
     }
 
-    /// Returns whether one was open.
+    /// Returns whether one was open. The contact goes too, so that none serves without a new notice and its waiting time.
     pub(super) fn clear_contact_objection(&mut self, subject: KeyedHash) -> bool {
-        let Some(&open) = self.state.contact_objections.get(&subject).filter(|objection| objection.is_open)
-        else {
-            return false;
-        };
-        if self.state.contact(subject).is_some_and(|contact| Some(contact.id) == open.disputed) {
-            self.state.edit().contacts().remove(&subject);
-        }
-        self.state.edit().contact_objections().insert(subject, ContactObjection { is_open: false, ..open });
+        let Some(at) = self.state.contact_objection(subject) else { return false };
+        self.state.edit().contacts().remove(&subject);
+        self.state.edit().contact_objections().insert(subject, ContactObjection { at, is_open: false });
         true
     }
 

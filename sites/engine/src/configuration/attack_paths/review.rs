@@ -214,9 +214,13 @@ pub fn describe_closed_paths(current: &RealmConfig, next: &RealmConfig, now: Tim
         for account in [false, true].map(|has_factor| super::AccountKind { staff: false, has_factor }) {
             let remaining = after.paths(new, account);
             for path in before.paths(old, account) {
+                // A way that only moves into the company network is not closed.
+                let is_covered = |need: &super::AttackAsset| {
+                    *need == super::AttackAsset::InsideAccess || path.needs.contains(need)
+                };
                 if !remaining
                     .iter()
-                    .any(|other| other.through == path.through && other.needs.is_subset(&path.needs))
+                    .any(|other| other.through == path.through && other.needs.iter().all(is_covered))
                 {
                     let sentence = format!(
                         "This closes the way in for which an attacker needs only {}",
