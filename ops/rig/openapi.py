@@ -1044,7 +1044,7 @@ class Recipes:
     def getControllers(self): self.get("getControllers")
 
     def importContacts(self):
-        self.get("importContacts", body={"rows": [{"user": "nobody-at-all", "contact": "nobody@home.example"}], "dry_run": True})
+        self.get("importContacts", body={"rows": [{"name": "nobody-at-all", "contact": "nobody@home.example"}], "dry_run": True})
 
     def explainPasswordRules(self):
         if not self.get("explainPasswordRules", body={"name": "alice"}).json()["rules"]:

@@ -13,8 +13,8 @@ pub enum MethodsCommand {
     /// Works for administrators and operators too.
     #[command(name = "remove-method")]
     Remove(RemoveMethodsArgs),
-    /// Clear a user's "This was not me" report. Their suspended methods work again, so first remove stolen ones. Works
-    /// for administrators and operators too.
+    /// Clear a user's "This was not me" report. Their suspended methods work again, so first remove stolen ones. A
+    /// disputed recorded contact is removed until the next import. Works for administrators and operators too.
     #[command(name = "clear-objection")]
     Clear(ListMethodsArgs),
     /// Issue a temporary access code, with which a user registers their methods again. Works for administrators and

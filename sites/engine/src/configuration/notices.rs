@@ -213,7 +213,7 @@ fn check_namesakes(ports: &Ports, config: &RealmConfig, connection: &DomainConne
 
 fn describe_contact_objections(count: usize) -> Option<Finding> {
     let message = format!("Users who have reported their recorded contact as wrong: {count}.");
-    let remedy = "Find them on the dashboard. Have personnel correct the contact, then clear the report on the user's page or with passquorum user clear-objection USER.";
+    let remedy = "Find them on the dashboard. Have personnel correct the contact, clear the report on the user's page or with passquorum user clear-objection USER, and import again.";
     (count > 0).then(|| Finding::new(FindingCode::ContactObjection, message, remedy))
 }
 

@@ -31,9 +31,10 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
     }
     assert_eq!(site.json(new, &words("config show")).await, before);
     // The check of rights stores nothing yet, and a node without it is no reason to fail.
-    for (node, is_known) in [(new, true), (old, false)] {
+    for (node, has_check) in [(new, true), (old, false)] {
         let audit = site.json(node, &words("policy audit --json")).await;
-        assert_eq!(audit["directory_rights"]["usual_holders"] != json!([]), is_known, "{audit}");
+        let reason = audit["directory_rights"]["unknown"][0].as_str().unwrap();
+        assert_eq!(reason.starts_with("Only Active Directory"), has_check, "{reason}");
     }
 
     site.run_cli(&site.old, old, &words("config safeguards --apply --only guess-limits --yes"))
