@@ -15,6 +15,7 @@
 #   RIG_NODE_CA=FILE             the authority that the nodes' certificates are checked against
 #   RIG_CONNECTIONS=2000         how many it holds
 #   RIG_CHECK_INTERVAL=200ms     how often it asks each node whether it is ready
+#   DIR/deny                     if it exists, an ACL whose requests are refused
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -62,6 +63,10 @@ up() {
     mkdir -p "$dir"
     issue_certificate site
     set_environment
+    if [[ -f $dir/deny ]]; then
+        sed "/^frontend sites/a\\    http-request deny if $(<"$dir/deny")" "$settings" >"$dir/haproxy.cfg"
+        settings=$dir/haproxy.cfg
+    fi
     haproxy -c -f "$settings" >/dev/null
     start_group "$pid_file" "$dir/haproxy.log" haproxy -db -f "$settings"
     wait_until 30 "a ready node answers behind $RIG_LISTEN (see $dir/haproxy.log)" serves || {

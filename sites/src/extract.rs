@@ -64,7 +64,9 @@ pub(crate) struct RequestContext {
 impl RequestContext {
     /// The visitor, as the engine knows them.
     pub(crate) fn visitor(&self) -> Visitor {
-        Visitor::new(self.request_id, self.browser, self.source).behind_proxy(self.is_behind_proxy)
+        Visitor::new(self.request_id, self.browser, self.source)
+            .behind_proxy(self.is_behind_proxy)
+            .at_host(self.host.clone())
     }
 
     /// Whether the page is translated. The pages of the Admin site are not.

@@ -28,6 +28,7 @@ mod self_service;
 mod staff;
 mod static_files;
 pub mod view;
+pub mod way_in;
 
 pub use crate::extract::path_prefix::mount_under_prefix;
 pub use crate::extract::source::{LocalOperator, PeerAddress};

@@ -16,6 +16,7 @@ mod manager_task;
 mod objection;
 mod openid_callback;
 pub(crate) mod preview;
+pub(crate) mod probe;
 mod search_page;
 mod step;
 
@@ -70,6 +71,7 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
         )
     });
     let links = manager_tasks
+        .route(probe::PROBE_PATH, get(probe::show_page).merge(post(probe::submit_form)))
         .route(LINK_PATH, get(first_password::show_page).merge(post(first_password::submit_code)))
         .route(OBJECTION_PATH, get(objection::show_page).merge(post(objection::submit_form)))
         .route(&format!("{OBJECTION_PATH}%{{code}}"), get(objection::redirect_encoded_link))

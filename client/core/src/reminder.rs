@@ -11,6 +11,9 @@ use crate::texts::Text;
 use std::fmt;
 use std::time::Duration;
 
+/// After a click on a reminder. The changed marker may take three hours to reach the controller of another Active Directory site.
+pub const PAUSE_AFTER_CLICK: Duration = Duration::from_hours(4);
+
 /// Where a reminder leads. The logon screen's URL may offer nothing but a reset.
 #[must_use]
 pub fn registration_url(logon_url: &str) -> String {

@@ -46,24 +46,26 @@ pub(crate) fn run_on_desktop() -> Result<(), ClientCommandError> {
     let mut failures = 0;
     loop {
         let computer = LinuxComputer::load()?;
+        let mut pause = computer.settings.reminders.unwrap_or_default();
         match due_reminder(&computer, &language)
             .and_then(|reminder| reminder.map(|reminder| notify(&reminder, &language)).transpose())
         {
             Ok(None) => return Ok(()),
-            Ok(Some(())) => failures = 0,
+            Ok(Some(true)) => (failures, pause) = (0, pause.max(reminder::PAUSE_AFTER_CLICK)),
+            Ok(Some(false)) => failures = 0,
             Err(failure) if failures == MAX_FAILURES => return Err(failure),
             Err(_) => failures += 1,
         }
         #[allow(clippy::disallowed_methods, reason = "the setting is a time, not a condition")]
-        std::thread::sleep(computer.settings.reminders.unwrap_or_default());
+        std::thread::sleep(pause);
     }
 }
 
-/// Returns when the notification has closed.
+/// Returns, when the notification has closed, whether the user has clicked it.
 fn notify(
     DesktopReminder { text, url }: &DesktopReminder,
     language: &UserLanguage,
-) -> Result<(), ClientCommandError> {
+) -> Result<bool, ClientCommandError> {
     let to_error = |error: String| {
         ClientCommandError::Other(format!("cannot notify: {error}; install libnotify-bin and xdg-utils"))
     };
@@ -84,5 +86,5 @@ fn notify(
         let mut browser = browser.map_err(|error| to_error(error.to_string()))?;
         std::thread::spawn(move || browser.wait());
     }
-    Ok(())
+    Ok(!output.stdout.is_empty())
 }

@@ -30,6 +30,7 @@ use passquorum_domain::email::{
     SmtpServer,
 };
 use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, Vault as _, random_uuid};
+use passquorum_domain::projections::mail;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
@@ -237,7 +238,9 @@ impl EmailSender {
         }
         let merged = policy.map(|policy| policy.email.merge_with(settings));
         let settings = merged.as_ref().unwrap_or(settings);
-        match self.send_with_failover(settings, &branding, &message, deadline, &mut attempt).await {
+        let outcome = self.send_with_failover(settings, &branding, &message, deadline, &mut attempt).await;
+        mail::record_attempt(&self.consensus.board(), email, &outcome, self.clock.now());
+        match outcome {
             Ok(result) => self.record_result(id, result).await,
             Err(error) => {
                 let attempts = email.attempts.saturating_add(1);

@@ -3,6 +3,7 @@
 use crate::host::data_dir::DataDir;
 use crate::host::saved_value::SavedValue;
 use passquorum_sites::Ports;
+use passquorum_sites_engine::self_service::rehearsal::Repeater;
 use std::time::Duration;
 use tokio::time::sleep;
 
@@ -14,7 +15,7 @@ pub(crate) async fn run(ports: Ports, data: DataDir) {
     let mut saved = SavedValue::load(&data, "outcome-streaks.json");
     board.merge_streaks(saved.get());
     loop {
-        board.judge_streaks(ports.now());
+        Repeater::judge_streaks(&ports);
         saved.save(board.own().streaks).await;
         sleep(TICK).await;
     }

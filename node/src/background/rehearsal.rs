@@ -26,7 +26,24 @@ impl SearchBudget {
 }
 
 /// Runs until it is dropped.
-pub(crate) async fn run(mut rehearser: Rehearser) {
+pub(crate) async fn run(rehearser: Rehearser) {
+    let (mut repeater, mut loss_watcher) = rehearser.companions();
+    let repeats = async {
+        loop {
+            repeater.run_due().await;
+            sleep(2 * TICK).await;
+        }
+    };
+    let losses = async {
+        loop {
+            loss_watcher.run_due().await;
+            sleep(5 * TICK).await;
+        }
+    };
+    tokio::join!(rehearse(rehearser), repeats, losses);
+}
+
+async fn rehearse(mut rehearser: Rehearser) {
     let mut budget = SearchBudget { paused_at: Instant::now(), paused_until: Instant::now() };
     loop {
         let now = Instant::now();

@@ -47,7 +47,7 @@ impl ServiceProbe {
             let is_leader = self.leadership.borrow().term_of(node).is_some() && self.keyring.has_keys();
             // Without a new test, the end of an outage would look like a fault of this node alone.
             let signs = (
-                consensus.local_state().outbox_failure(self.ports.now()).is_some(),
+                consensus.local_state().outbox_failure().is_some(),
                 board.peers().values().any(|peer| peer.reaches_mail == Some(true)),
             );
             if std::mem::replace(&mut last_signs, signs) != signs && is_leader {
@@ -78,7 +78,7 @@ impl ServiceProbe {
                 mail::mark_outage(&mut findings, email.map_or(0, |email| email.servers.len()));
                 if findings.iter().all(|finding| finding.code != FindingCode::MailFailing) {
                     findings.extend(
-                        mail::outbox_finding(&state, &board, self.ports.now())
+                        mail::outbox_finding(&state, &board)
                             .or_else(|| mail::stuck_finding(&state, self.ports.now())),
                     );
                 }

@@ -1,6 +1,4 @@
-//! Requests each site URL of the realm as a browser would, and reports one that no node reaches any more.
-//!
-//! A URL that has never answered proves nothing: a firewall may be in between, or its load balancer may not exist yet.
+//! Carries the probes of the site URLs over TLS, and judges the certificates that they meet.
 
 use crate::config::SiteUrl;
 use crate::host::data_dir::DataDir;
@@ -8,90 +6,60 @@ use crate::host::env::SystemClock;
 use crate::host::saved_value::SavedValue;
 use crate::http::{client, connection};
 use crate::keys::ca::validity_of;
-use crate::telemetry::health::ALIVE;
-use futures::future::join_all;
-use http::{Request, StatusCode, header};
+use bytes::Bytes;
+use http::{Request, Response, StatusCode};
 use passquorum_ad_sync::{PresentedChain, is_certified_for, unverified_config};
 use passquorum_containment::contain_async;
-use passquorum_domain::ports::{Clock as _, Consensus};
+use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::expiries::WARNING_PERIOD;
-use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_domain::types::utc;
+use passquorum_sites::Ports;
+use passquorum_sites::way_in::{self, SiteFailure, SiteRecords};
 use rustls_pki_types::ServerName;
-use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{MissedTickBehavior, interval, timeout};
+use tokio::sync::Mutex;
+use tokio::time::{Instant, MissedTickBehavior, interval, timeout_at};
 use tokio_rustls::TlsConnector;
 
 const BOARD_SOURCE: &str = "site_probe";
 const INTERVAL: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// A restart of a proxy, or of the only node behind it, may cause fewer in a row.
-const MIN_FAILURES: u8 = 3;
-
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-enum SiteFailure {
-    Unreachable(String),
-    CertificateExpired(Timestamp),
-}
-
-/// The requests that have failed since one was answered.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-struct SiteRecord {
-    failures: u8,
-    last: Option<SiteFailure>,
-    /// An answer from before the start must not outweigh the failures of other nodes.
-    #[serde(skip)]
-    was_answered: bool,
-}
-
-/// By URL: those that this node has reached.
-type SiteRecords = BTreeMap<String, SiteRecord>;
 
 /// Runs until it is dropped.
-pub(crate) async fn run(consensus: Arc<dyn Consensus>, data: DataDir) {
-    let board = consensus.board();
+pub(crate) async fn run(ports: Ports, data: DataDir) {
+    let board = ports.consensus.board();
     let mut saved = SavedValue::<SiteRecords>::load(&data, "site-urls.json");
     let mut records = saved.get();
+    records.publish(&ports);
     let mut ticks = interval(INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        publish(&board, &records);
-        saved.save(records.clone()).await;
         ticks.tick().await;
-        let state = consensus.local_state();
-        let nodes = state.instances().filter(|node| !node.is_removed());
-        let urls: BTreeSet<_> = nodes.map(|node| node.site_url.as_str()).collect();
-        if !urls.is_empty() {
-            records.retain(|url, _| urls.contains(url.as_str()));
-        }
-        let results = join_all(urls.iter().map(|url| request(url))).await;
-        let mut expiries = Vec::new();
-        for (url, result) in urls.into_iter().zip(results) {
-            let kind = ExpiryKind::SiteCertificate;
-            expiries.extend(result.clone().ok().flatten().map(|at| Expiry {
-                kind,
-                subject: url.to_owned(),
-                at,
-            }));
-            record(&mut records, url, result.err());
-        }
-        expiries.retain(|expiry| !is_presented_by_node(&board, expiry));
-        board.set_expiries(BOARD_SOURCE, expiries);
-    }
-}
-
-fn record(records: &mut SiteRecords, url: &str, failure: Option<SiteFailure>) {
-    if failure.is_none() {
-        records.insert(url.to_owned(), SiteRecord { was_answered: true, ..SiteRecord::default() });
-    } else if let Some(record) = records.get_mut(url) {
-        (record.failures, record.last) = (MIN_FAILURES.min(record.failures.saturating_add(1)), failure);
+        let ends = Arc::new(Mutex::new(BTreeMap::new()));
+        let send = |url: SiteUrl, request| {
+            let ends = Arc::clone(&ends);
+            async move {
+                let (response, end) = send_checked(&url, request).await?;
+                ends.lock().await.extend(end.map(|at| (url.to_string(), at)));
+                Ok(response)
+            }
+        };
+        records.probe(&ports, send).await;
+        saved.save(records.clone()).await;
+        let expiries = std::mem::take(&mut *ends.lock().await).into_iter().map(|(subject, at)| Expiry {
+            kind: ExpiryKind::SiteCertificate,
+            subject,
+            at,
+        });
+        board.set_expiries(
+            BOARD_SOURCE,
+            expiries.filter(|expiry| !is_presented_by_node(&board, expiry)).collect(),
+        );
     }
 }
 
@@ -101,56 +69,30 @@ fn is_presented_by_node(board: &FindingBoard, expiry: &Expiry) -> bool {
     known.any(|other| other.at.0 / 1000 == expiry.at.0 / 1000 && other.subject.parse::<SiteUrl>().is_err())
 }
 
-fn publish(board: &FindingBoard, records: &SiteRecords) {
-    let works = |record: &SiteRecord| record.failures < MIN_FAILURES;
-    let known = records.iter().filter(|(_, record)| record.was_answered || !works(record));
-    board.set_site_urls(known.map(|(url, record)| (url.clone(), works(record))).collect());
-    let peers = board.peers();
-    let findings = records.iter().filter_map(|(url, record)| {
-        let is_reached = works(record) || peers.values().any(|peer| peer.site_urls.get(url) == Some(&true));
-        Some(finding(url, record.last.as_ref().filter(|_| !is_reached)?))
-    });
-    board.set(BOARD_SOURCE, findings.collect());
-}
-
-fn finding(url: &str, failure: &SiteFailure) -> Finding {
-    let finding = match failure {
-        SiteFailure::CertificateExpired(at) => Finding::new(
-            FindingCode::CertificateExpired,
-            format!("The certificate of {url} expired at {}. Browsers refuse it.", utc::format(*at)),
-            "Renew it on the load balancer, proxy or node at that address.",
-        ),
-        SiteFailure::Unreachable(cause) => Finding::new(
-            FindingCode::BalancerLost,
-            format!("No node reaches the sites at {url} any more."),
-            "Check that the load balancer, proxy or node at that address runs, and that it reaches the nodes' site port. If users \
-             have another address now: passquorum node set-url",
-        )
-        .with_diagnostic(cause),
-    };
-    let impact = "Users cannot reach the sites at this address.".to_owned();
-    Finding { impact, ..finding }.about(url).with_severity(Severity::Bad).with_effect(Effect::StopsSite)
-}
-
-/// Returns the end of the certificate, unless that is near only because its life is short. Its issuer is not judged, since browsers may
-/// trust one that this host does not.
-async fn request(url: &str) -> Result<Option<Timestamp>, SiteFailure> {
-    let url: SiteUrl = url.parse().map_err(unreachable)?;
+/// Also returns the end of the certificate, unless that is near only because its life is short. Its issuer is not judged, since browsers
+/// may trust one that this host does not.
+async fn send_checked(
+    url: &SiteUrl,
+    request: Request<Bytes>,
+) -> Result<(Response<Bytes>, Option<Timestamp>), SiteFailure> {
     let presented = PresentedChain::default();
-    check_answer(&url, Arc::clone(&presented)).await.map_err(unreachable)?;
+    let response = send(url, request, Arc::clone(&presented)).await?;
     let certificate = presented.get().and_then(|chain| chain.first()).map_or(&[][..], Vec::as_slice);
     let validity =
-        validity_of(&certificate.into()).ok_or_else(|| unreachable("its certificate cannot be read"))?;
+        validity_of(&certificate.into()).ok_or_else(|| broken("its certificate cannot be read"))?;
     let now = SystemClock.now();
     if now > validity.until {
         Err(SiteFailure::CertificateExpired(validity.until))
     } else if now < validity.from {
-        Err(unreachable("its certificate is not valid yet"))
+        Err(broken("its certificate is not valid yet"))
     } else if !is_certified_for(certificate, &url.host()) {
-        Err(unreachable("its certificate is for another name"))
+        Err(broken("its certificate is for another name"))
     } else {
-        Ok(is_end_worth_telling(validity.until.since(now), validity.until.since(validity.from))
-            .then_some(validity.until))
+        Ok((
+            response,
+            is_end_worth_telling(validity.until.since(now), validity.until.since(validity.from))
+                .then_some(validity.until),
+        ))
     }
 }
 
@@ -159,80 +101,86 @@ fn is_end_worth_telling(left: Span, life: Span) -> bool {
     left > WARNING_PERIOD || left.0 < life.0 / 4
 }
 
-/// Whether a node answers at the URL, with whatever certificate.
-pub(crate) async fn check_answer(url: &SiteUrl, presented: PresentedChain) -> Result<(), String> {
-    let exchange = timeout(TIMEOUT, contain_async(fetch_live(url, presented))).await;
-    let result = exchange.map_err(|_| "it does not answer in time")?.map_err(|error| error.to_string())?;
-    result.map_err(|error| error.to_string())
-}
-
-async fn fetch_live(url: &SiteUrl, presented: PresentedChain) -> Result<(), Box<dyn Error + Send + Sync>> {
-    let name = ServerName::try_from(url.host())?;
-    let tls = TlsConnector::from(unverified_config(presented)?);
-    let stream = client::dial_any(url.authority()).await?;
-    let stream = tls.connect(name, stream).await?;
-    let request = Request::get(format!("{}/live", url.prefix()))
-        .header(header::HOST, url.authority().trim_end_matches(":443"))
-        .header(header::USER_AGENT, "passquorum-probe")
-        .body(Default::default())?;
-    let response = connection::send_request(stream, request).await?;
-    // A limit says only that this node has asked too often.
-    if response.body() == ALIVE || response.status() == StatusCode::TOO_MANY_REQUESTS {
-        return Ok(());
+/// Whether a node of any realm answers at the URL, with whatever certificate.
+pub(crate) async fn check_answer(url: &SiteUrl) -> Result<(), String> {
+    let mut statuses = Vec::new();
+    for (path, expected) in way_in::PATHS {
+        let request =
+            way_in::build_request(url, path).body(Bytes::new()).map_err(|error| error.to_string())?;
+        let response =
+            send(url, request, PresentedChain::default()).await.map_err(|failure| match failure {
+                SiteFailure::Unreachable(cause) | SiteFailure::Broken(cause) => cause,
+                _ => "it does not answer in time".to_owned(),
+            })?;
+        if String::from_utf8_lossy(response.body()).contains(expected)
+            || response.status() == StatusCode::TOO_MANY_REQUESTS
+        {
+            return Ok(());
+        }
+        statuses.push(format!("to {path} is {}", response.status()));
     }
-    Err(format!("the answer to /live is {}, and not from a node", response.status()).into())
+    Err(format!("the answer {}, and not from a node", statuses.join(", ")))
 }
 
-fn unreachable(cause: impl ToString) -> SiteFailure {
-    SiteFailure::Unreachable(cause.to_string())
+async fn send(
+    url: &SiteUrl,
+    request: Request<Bytes>,
+    presented: PresentedChain,
+) -> Result<Response<Bytes>, SiteFailure> {
+    let deadline = Instant::now() + TIMEOUT;
+    let stream = timeout_at(deadline, client::dial_any(url.authority()))
+        .await
+        .map_err(|_| SiteFailure::Timeout { has_connected: false })?;
+    let stream = stream.map_err(|error| SiteFailure::Unreachable(error.to_string()))?;
+    let exchange = async {
+        let tls = TlsConnector::from(unverified_config(presented)?);
+        let stream = tls.connect(ServerName::try_from(url.host())?, stream).await?;
+        Ok::<_, Box<dyn Error + Send + Sync>>(
+            connection::send_request(stream, request.map(Into::into)).await?,
+        )
+    };
+    let result = timeout_at(deadline, contain_async(exchange))
+        .await
+        .map_err(|_| SiteFailure::Timeout { has_connected: true })?;
+    result.map_err(broken)?.map_err(broken)
+}
+
+fn broken(cause: impl ToString) -> SiteFailure {
+    SiteFailure::Broken(cause.to_string())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::http::client::tests::acceptor;
-    use passquorum_domain::types::ids::NodeId;
     use rcgen::{CertificateParams, KeyPair, date_time_ymd};
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     use tokio::net::TcpListener;
 
-    /// A server whose certificate has signed itself.
-    async fn request_from(
-        name: &str,
-        years: [i32; 2],
-        status: u16,
-        body: &str,
-    ) -> Result<Option<Timestamp>, SiteFailure> {
-        let mut params = CertificateParams::new([name.to_owned()]).unwrap();
-        [params.not_before, params.not_after] = years.map(|year| date_time_ymd(year, 1, 1));
-        let key = KeyPair::generate().unwrap();
-        let tls = acceptor(&params.self_signed(&key).unwrap(), &key);
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let url = format!("https://{}/reset", listener.local_addr().unwrap());
-        let server = async {
-            let mut stream = tls.accept(listener.accept().await.unwrap().0).await.unwrap();
-            let mut head = [0; 16];
-            stream.read_exact(&mut head).await.unwrap();
-            assert_eq!(&head, b"GET /reset/live ");
-            let answer = format!("HTTP/1.1 {status} -\r\nContent-Length: {}\r\n\r\n{body}", body.len());
-            stream.write_all(answer.as_bytes()).await.unwrap();
-            stream
-        };
-        tokio::join!(request(&url), server).0
-    }
-
     #[tokio::test]
-    async fn the_answer_and_the_name_and_dates_of_the_certificate_count_but_not_its_issuer() {
-        for (name, years, status, body, expected) in [
-            ("127.0.0.1", [2020, 2999], 200, ALIVE, "Ok"),
-            ("127.0.0.1", [2020, 2999], 429, "", "Ok"),
-            ("127.0.0.1", [2020, 2021], 200, ALIVE, "CertificateExpired"),
-            ("127.0.0.1", [2998, 2999], 200, ALIVE, "not valid yet"),
-            ("other.example", [2020, 2999], 200, ALIVE, "another name"),
-            ("127.0.0.1", [2020, 2999], 503, "No node", "503"),
-            ("127.0.0.1", [2020, 2999], 200, "Welcome", "not from a node"),
+    async fn the_name_and_dates_of_the_certificate_count_but_not_its_issuer() {
+        for (name, years, expected) in [
+            ("127.0.0.1", [2020, 2999], "Ok"),
+            ("127.0.0.1", [2020, 2021], "CertificateExpired"),
+            ("127.0.0.1", [2998, 2999], "not valid yet"),
+            ("other.example", [2020, 2999], "another name"),
         ] {
-            let result = format!("{:?}", request_from(name, years, status, body).await);
+            let mut params = CertificateParams::new([name.to_owned()]).unwrap();
+            [params.not_before, params.not_after] = years.map(|year| date_time_ymd(year, 1, 1));
+            let key = KeyPair::generate().unwrap();
+            let tls = acceptor(&params.self_signed(&key).unwrap(), &key);
+            let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+            let url = format!("https://{}/reset", listener.local_addr().unwrap()).parse().unwrap();
+            let server = async {
+                let mut stream = tls.accept(listener.accept().await.unwrap().0).await.unwrap();
+                let mut head = [0; 16];
+                stream.read_exact(&mut head).await.unwrap();
+                assert_eq!(&head, b"GET /reset/live ");
+                stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n").await.unwrap();
+                stream
+            };
+            let request = way_in::build_request(&url, "/live").body(Bytes::new()).unwrap();
+            let result = format!("{:?}", tokio::join!(send_checked(&url, request), server).0);
             assert!(result.contains(expected), "{expected}: {result}");
         }
     }
@@ -242,39 +190,5 @@ mod tests {
         let told = [(6, 6), (2, 6), (1, 6), (13, 90), (60, 90)]
             .map(|(left, life)| is_end_worth_telling(Span::days(left), Span::days(life)));
         assert_eq!(told, [false, false, true, true, true]);
-    }
-
-    /// `+` is an answer, `-` a failure and `|` a restart.
-    #[test]
-    fn a_url_fails_once_no_node_that_has_reached_it_still_does() {
-        let board_after = |answers: &str, peer: Option<&FindingBoard>| {
-            let (board, mut records) = (FindingBoard::default(), SiteRecords::new());
-            peer.inspect(|peer| board.receive(NodeId(2), peer.response()));
-            for answer in answers.chars() {
-                if answer == '|' {
-                    records = serde_json::from_value(serde_json::json!(records)).unwrap();
-                } else {
-                    record(&mut records, "https://site", (answer == '-').then(|| unreachable("refused")));
-                }
-            }
-            publish(&board, &records);
-            board
-        };
-        for (own, other, fails) in [
-            ("----", "", false),
-            ("+--", "", false),
-            ("+--+-", "", false),
-            ("+---", "", true),
-            ("+---", "----", true),
-            ("+---", "+", false),
-            ("+---+", "", false),
-            ("+---|", "", true),
-            ("+|-", "", false),
-            ("+|---", "", true),
-            ("+---", "+|", true),
-        ] {
-            let board = board_after(own, Some(&board_after(other, None)));
-            assert_eq!(!board.list().is_empty(), fails, "{own} beside {other}");
-        }
     }
 }

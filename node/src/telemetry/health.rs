@@ -40,7 +40,7 @@ use tokio::sync::watch;
 use tokio::time::sleep;
 
 /// The answer to `/live`.
-pub(crate) const ALIVE: &str = "alive\n";
+const ALIVE: &str = "alive\n";
 const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 const DISK_REASON: &str = "the disk hangs or fails (PQ-DISK-FAILED)";
 const ROLLBACK_REASON: &str = "the voters were rolled back (PQ-ROLLED-BACK)";

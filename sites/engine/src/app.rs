@@ -1,6 +1,7 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 pub mod discovery_cache;
+pub(crate) mod follow_ups;
 pub mod rights_audit;
 pub mod script_runs;
 pub mod search_index;
@@ -45,6 +46,7 @@ pub struct AppInner {
     pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
     pub rights_audits: rights_audit::RightsAudits,
+    pub(crate) follow_ups: follow_ups::FollowUps,
     pub(crate) visitor_addresses: VisitorAddresses,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
@@ -77,6 +79,7 @@ impl App {
             provider_tokens: AccessTokenCache::default(),
             day_counter: Arc::default(),
             rights_audits: Default::default(),
+            follow_ups: Default::default(),
             visitor_addresses: VisitorAddresses::default(),
             script_runs,
             radius_health,

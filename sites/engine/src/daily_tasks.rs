@@ -21,7 +21,7 @@ mod token_creators;
 
 use crate::directory_check;
 pub use leaver_list::{LeaverList, ListedLeaver, confirm_leavers, list_leavers};
-pub use overview::{PolicyView, RunView, TaskOverview, request_run};
+pub use overview::{PolicyView, RunView, TaskOverview, accept_losses, request_run};
 use passquorum_factors::oauth::AccessTokenCache;
 pub use report_reminders::{ReminderOptions, ReminderRefusal, remind_users, reminder_task};
 

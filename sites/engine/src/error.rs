@@ -39,6 +39,9 @@ pub struct AppError {
     /// Whether the account or its password policy is the cause, so that neither rights nor another try help.
     #[serde(skip)]
     pub is_permanent: bool,
+    /// Whether it says nothing about the realm, since the user's own account or place is the cause.
+    #[serde(skip)]
+    pub is_excused: bool,
     #[serde(skip)]
     pub conflict: Option<ConflictKind>,
 }
@@ -83,6 +86,7 @@ impl AppError {
             retry_path: None,
             cause: None,
             is_permanent: false,
+            is_excused: false,
             conflict: None,
         }
     }
@@ -106,6 +110,12 @@ impl AppError {
     pub fn with_retry_path(mut self, path: &'static str) -> Self {
         self.retry_path = Some(path);
         self
+    }
+
+    /// A refusal for a reason of the user's own.
+    #[must_use]
+    pub fn excused(message: impl Into<Message>) -> Self {
+        Self { is_excused: true, ..Self::new(ErrorCode::Forbidden) }.with_message(message)
     }
 
     /// Adds the cause, for the log.
@@ -211,7 +221,12 @@ impl From<DirectoryError> for AppError {
         );
         let message = (error.reason == DirectoryErrorKind::ReadOnly)
             .then(|| MessageKey("happened-directory-read-only").into());
-        Self { message, is_permanent, ..Self::new(error_code) }.with_cause(format!("{error}{code}"))
+        // The check of rights follows a denied reset, and sees the repair.
+        let is_denied_reset =
+            error.reason == DirectoryErrorKind::AccessDenied && error.operation == "reset password";
+        let is_excused = is_permanent || is_denied_reset || error.reason == DirectoryErrorKind::AccountLocked;
+        Self { message, is_permanent, is_excused, ..Self::new(error_code) }
+            .with_cause(format!("{error}{code}"))
     }
 }
 

@@ -2,63 +2,69 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
+use passquorum_domain::projections::mail;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::outcome_streak::UserFailure;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_factors::provider::ProviderError;
 
-/// The probes take over from then on, and none of these users may come back to end the finding.
-const OUTAGE_LIFE: Span = Span::minutes(1);
+/// The step with which every task begins.
+pub(crate) const LOOKUP: &str = "Find the user";
 
 /// Nodes of 0.4 compare these words.
 pub(crate) const DIRECTORY_IMPACT: &str = "Users of this directory cannot reset.";
 
-pub(crate) fn record_success(ports: &Ports, subject: &str, user: KeyedHash) {
-    ports.consensus.board().record_success(subject, user, ports.now());
+pub(crate) fn record_success(ports: &Ports, subject: &str) {
+    ports.consensus.board().end_streak(subject, ports.now());
 }
 
-pub(crate) fn record_step_error(
-    ports: &Ports,
-    step: &str,
-    user: KeyedHash,
-    is_verified: bool,
-    error: &AppError,
-) {
-    let is_outage = match error.code {
-        _ if error.http_status() < 500 || error.is_permanent => return,
-        // A flood causes these.
-        ErrorCode::Busy | ErrorCode::OutboxFull => return,
-        // These have findings that end with their cause.
-        ErrorCode::NoQuorum
-        | ErrorCode::RolledBack
-        | ErrorCode::ClockSkew
-        | ErrorCode::DirectoryRefused
-        | ErrorCode::NoBreachList
-        | ErrorCode::TestCopy => return,
-        // A stranger's input may cause these, under any name.
-        ErrorCode::ScriptFailed
-        | ErrorCode::CommandFailed
-        | ErrorCode::ServiceFailed
-        | ErrorCode::Internal
-            if !is_verified =>
-        {
-            return;
-        }
-        code => matches!(code, ErrorCode::DirectoryUnreachable | ErrorCode::UnknownOutcome),
+/// Every failure counts but those of the user's own input, lock or account, and limits, which a flood causes.
+pub(crate) fn counts(error: &AppError) -> bool {
+    use ErrorCode::{
+        BadInput, Busy, Csrf, Locked, OutboxFull, PasswordPolicy, SessionExpired, TicketUsed, TokenInvalid,
+        TooLarge, TooManyRequests, WrongCredentials,
     };
-    let (node, code) = (ports.consensus.node_id(), error.code);
-    let what = format!("On node {node}, the step “{step}” failed with {code}.");
-    let finding = Finding::new(FindingCode::StepsFailing, what, code.remedy()).about(step);
-    let mut failure = UserFailure::new(user, finding, ports.now());
-    if is_outage {
-        failure.life = OUTAGE_LIFE;
-    }
-    ports.consensus.board().record_failure(failure, ports.now());
+    let is_input = matches!(
+        error.code,
+        BadInput
+            | Csrf
+            | PasswordPolicy
+            | SessionExpired
+            | TicketUsed
+            | TokenInvalid
+            | TooLarge
+            | WrongCredentials
+    );
+    !(is_input || error.is_excused || matches!(error.code, Locked | Busy | OutboxFull | TooManyRequests))
+}
+
+pub(crate) fn step_finding(ports: &Ports, step: &str, error: &AppError) -> Finding {
+    let what =
+        format!("On node {}, the step “{step}” failed with {}.", ports.consensus.node_id(), error.code);
+    let remedy = if error.http_status() >= 500 {
+        error.code.remedy()
+    } else {
+        "Look one of these users up on the Admin site, which says what is in their way."
+    };
+    let diagnostic = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
+    Finding::new(FindingCode::StepsFailing, what, remedy).about(step).with_diagnostic(&diagnostic)
+}
+
+fn provider_subject(provider: &Identifier) -> String {
+    format!("provider {provider}")
+}
+
+/// Whether the realm still has the directory, provider or mail server of this subject.
+pub(crate) fn is_service(config: &RealmConfig, subject: &str) -> bool {
+    config.connections.iter().any(|connection| connection.alias == subject)
+        || config.general.factors.providers.iter().any(|provider| provider_subject(&provider.name) == subject)
+        || (subject == mail::OUTBOX && config.general.email.is_some())
 }
 
 pub(crate) fn record_message(
@@ -67,8 +73,8 @@ pub(crate) fn record_message(
     user: KeyedHash,
     error: Option<&ProviderError>,
 ) {
-    let subject = format!("provider {provider}");
-    let Some(error) = error else { return record_success(ports, &subject, user) };
+    let subject = provider_subject(provider);
+    let Some(error) = error else { return record_success(ports, &subject) };
     let mut finding = Finding::new(
         FindingCode::ProviderFailing,
         format!("The {subject} failed to send a message."),
@@ -96,7 +102,7 @@ pub(crate) fn record_refused_reset(
 ) {
     let lacks_right = error.reason == DirectoryErrorKind::AccessDenied;
     let advice = match error.reason {
-        // The probes report these.
+        // This counts as a failed step, which a rehearsal can repeat.
         _ if error.reason.code() == ErrorCode::DirectoryUnreachable
             && error.reason != DirectoryErrorKind::ReadOnly
             && !error.is_server_trouble() =>
@@ -127,6 +133,7 @@ pub(crate) fn record_refused_reset(
         // Rights differ between accounts, but nothing says that this cause does.
         failure.finding.set_effect(Effect::StopsDirectory);
         DIRECTORY_IMPACT.clone_into(&mut failure.finding.impact);
+        return ports.consensus.board().record_failed_step(failure, ports.now());
     }
     ports.consensus.board().record_failure(failure, ports.now());
 }

@@ -8,6 +8,7 @@ pub mod disputed_profile;
 pub mod explanation;
 pub mod former_profiles;
 pub mod logon_names;
+pub(crate) mod losses;
 pub mod markers;
 pub mod objectors;
 pub mod profile_store;

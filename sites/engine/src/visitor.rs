@@ -16,6 +16,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::ids::NodeId;
 use serde::{Deserialize, Serialize};
 use session::BrowserId;
@@ -37,6 +38,9 @@ pub struct Visitor {
     /// Whether `source` is a proxy that the node does not trust, so that the visitor may be anywhere.
     #[serde(skip)]
     is_behind_proxy: bool,
+    /// As the request names it.
+    #[serde(skip)]
+    host: Option<String>,
 }
 
 /// A visitor between two nodes that hold keys, with the fields that a DMZ node cannot send.
@@ -69,6 +73,7 @@ impl Visitor {
             via: origin.via,
             is_program: false,
             is_behind_proxy: false,
+            host: None,
         }
     }
 
@@ -85,6 +90,7 @@ impl Visitor {
             via,
             is_program: true,
             is_behind_proxy: false,
+            host: None,
         })
     }
 
@@ -97,6 +103,18 @@ impl Visitor {
     #[must_use]
     pub fn behind_proxy(self, is_behind_proxy: bool) -> Self {
         Self { is_behind_proxy, ..self }
+    }
+
+    #[must_use]
+    pub fn at_host(self, host: Option<String>) -> Self {
+        Self { host, ..self }
+    }
+
+    pub(crate) fn has_come_through(&self, site_url: &str) -> bool {
+        let is_same = |(url, host): (SiteUrl, &String)| {
+            url.authority().trim_end_matches(":443").eq_ignore_ascii_case(host.trim_end_matches(":443"))
+        };
+        site_url.parse().ok().zip(self.host.as_ref()).is_some_and(is_same)
     }
 
     /// Whether a proxy that the node does not trust has forwarded the request.

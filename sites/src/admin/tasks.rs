@@ -14,6 +14,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 use passquorum_domain::config::schedule::TaskKind;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::enforcement::ReminderRule;
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_sites_engine::daily_tasks::{self, LeaverList, ListedLeaver, TaskOverview};
 use passquorum_sites_engine::error::AppError;
 use serde::Deserialize;
@@ -32,6 +33,7 @@ struct TasksPage {
     overview: TaskOverview,
     sends_email: bool,
     leavers: LeaverList,
+    losses: Option<Finding>,
 }
 
 /// The label of a kind of task.
@@ -97,7 +99,15 @@ pub(super) async fn list_tasks(
     } else {
         LeaverList::default()
     };
-    render(&TasksPage { page, menu_path: PAGE_PATH, notice, overview, sends_email, leavers })
+    let losses = context
+        .app
+        .ports
+        .consensus
+        .board()
+        .list()
+        .into_iter()
+        .find(|finding| finding.code == FindingCode::UsersLost);
+    render(&TasksPage { page, menu_path: PAGE_PATH, notice, overview, sends_email, leavers, losses })
 }
 
 /// Requests that a task runs at once.
@@ -107,7 +117,12 @@ pub(super) async fn submit_run(
 ) -> Result<Response, PageError> {
     let domain = form.text("domain").filter(|domain| !domain.is_empty());
     let task = form.text("task").unwrap_or("");
-    daily_tasks::request_run(&context.app.ports, &context.staff.actor(), task, domain).await?;
+    let (ports, actor) = (&context.app.ports, context.staff.actor());
+    if form.text("accept_losses").is_some() {
+        daily_tasks::accept_losses(ports, &actor, task).await?;
+    } else {
+        daily_tasks::request_run(ports, &actor, task, domain).await?;
+    }
     Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
 }
 

@@ -2951,7 +2951,7 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - {type: string, x-extensible-enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, UserRenamed, RetentionHoldEnded, RollbackVoided, OutsideChangeRepaired]}
+        - {type: string, x-extensible-enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, UserRenamed, RetentionHoldEnded, RollbackVoided, OutsideChangeRepaired, LossesAccepted]}
         - type: object
           minProperties: 1
           maxProperties: 1
@@ -4842,6 +4842,7 @@ components:
       additionalProperties: false
       required: [task]
       properties:
+        accept_losses: {type: boolean, description: 'With `statistics`: accepts that the users of the finding `users-lost` can no longer reset.'}
         task: {$ref: '#/components/schemas/DailyTaskName'}
         domain: {oneOf: [{type: 'null'}, {type: string}], description: 'The alias of one domain; left out, all.'}
     DailyTasks:

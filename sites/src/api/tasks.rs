@@ -27,6 +27,8 @@ struct RunTaskRequest {
     task: String,
     #[serde(default)]
     domain: Option<String>,
+    #[serde(default)]
+    accept_losses: bool,
 }
 
 /// The number of tasks that will run.
@@ -42,8 +44,12 @@ pub(super) async fn run_task(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<(StatusCode, Json<RunTaskResponse>), ApiError> {
-    let RunTaskRequest { task, domain } = body.json()?;
-    let requested = daily_tasks::request_run(&ports, &caller.actor, &task, domain.as_deref()).await?;
+    let RunTaskRequest { task, domain, accept_losses } = body.json()?;
+    let requested = if accept_losses {
+        daily_tasks::accept_losses(&ports, &caller.actor, &task).await?
+    } else {
+        daily_tasks::request_run(&ports, &caller.actor, &task, domain.as_deref()).await?
+    };
     Ok((StatusCode::ACCEPTED, Json(RunTaskResponse { requested })))
 }
 

@@ -11,7 +11,7 @@ use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie, SealedRun, StaffSession};
 
-const BROWSER_COOKIE: &str = "__Host-pq-browser";
+pub(crate) const BROWSER_COOKIE: &str = "__Host-pq-browser";
 /// The maximum that browsers accept.
 const BROWSER_COOKIE_TTL: time::Duration = time::Duration::days(400);
 /// The cookie with the language that a visitor chose.

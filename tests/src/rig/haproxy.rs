@@ -124,6 +124,17 @@ impl HaProxy {
         active.ok_or(RigError::Contract { who: "HAProxy", answer })
     }
 
+    /// Restarts it with a rule that refuses the requests for which this ACL holds.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the script's output.
+    pub async fn deny(&self, acl: &str) -> Result<(), RigError> {
+        let file = self.script.dir().join("deny");
+        std::fs::write(&file, acl).map_err(RigError::io(file.display().to_string()))?;
+        self.script.run("down").await?;
+        self.script.run("up").await
+    }
+
     /// Stops it and proves that none of its processes is left.
     ///
     /// # Errors

@@ -115,8 +115,7 @@ async fn observe(cell: &Cell, realm: &GridRealm, users: &Users) -> String {
     let asked: Vec<u64> = NODES.into_iter().filter(|node| !is_local || !cell.nodes.contains(node)).collect();
     let mut report = Vec::new();
     let mut is_late = false;
-    // OpenLDAP does not show its rights, so only real resets find that fault.
-    if !is_local && !matches!(cell.fault, Fault::PartRefused) {
+    if !is_local {
         is_late = wait::within("a warning", VERDICT_TIMEOUT, await_warning(realm, &asked)).await.is_err();
         let seconds = caused_at.elapsed().as_secs();
         report.push(if is_late {

@@ -25,8 +25,7 @@ pub(super) fn run_loop(controller: Option<&str>) -> io::Result<()> {
             .map(|interval| (interval, remind_if_due(&settings, &log, controller, &domain, interval)))
         {
             None => settings.refresh,
-            Some((interval, Ok(true))) => interval,
-            Some((interval, Ok(false))) => interval.max(IDLE_POLL_INTERVAL),
+            Some((interval, Ok(pause))) => interval.max(pause),
             Some((interval, Err(error))) => {
                 log.warning(error);
                 interval
@@ -36,14 +35,14 @@ pub(super) fn run_loop(controller: Option<&str>) -> io::Result<()> {
     }
 }
 
-/// Returns whether the user needed a reminder.
+/// Returns the shortest pause before the next check.
 fn remind_if_due(
     settings: &ClientSettings,
     log: &ClientLog,
     controller: Option<&str>,
     domain: &str,
     duration: Duration,
-) -> io::Result<bool> {
+) -> io::Result<Duration> {
     let site_cache = platform::load_site_cache(log);
     let language = policy::language();
     let realm = settings.affinity.as_deref().or(site_cache.realm.as_deref());
@@ -54,11 +53,12 @@ fn remind_if_due(
     );
     let registration = registration.map_err(io::Error::other)?;
     log.info(registration);
-    let Some(text) = registration.reminder_text(&language) else { return Ok(false) };
+    let Some(text) = registration.reminder_text(&language) else { return Ok(IDLE_POLL_INTERVAL) };
     let urls = site_cache.urls(settings);
     let url = urls.first().ok_or_else(|| io::Error::other("the site is not known; run `status`"))?;
     if shell::notify(Text::Shortcut.localize(&language), text, duration)? {
         shell::open_url(&reminder::registration_url(url))?;
+        return Ok(reminder::PAUSE_AFTER_CLICK);
     }
-    Ok(true)
+    Ok(Duration::ZERO)
 }

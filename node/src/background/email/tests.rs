@@ -433,12 +433,9 @@ async fn a_failed_connection_counts_only_until_a_later_email_passes() {
     let world = World::with(&[("a", SendOutcome::Deferred(error))]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
-    assert_eq!(
-        world.cluster.local_state().outbox_failure(world.clock.now()),
-        Some(EmailDeliveryError::Unreachable)
-    );
+    assert_eq!(world.cluster.local_state().outbox_failure(), Some(EmailDeliveryError::Unreachable));
     world.wait_for(id);
     let other = world.queue(2).await;
     world.postman.record_result(other, EmailResult::Sent).await;
-    assert_eq!(world.cluster.local_state().outbox_failure(world.clock.now()), None);
+    assert_eq!(world.cluster.local_state().outbox_failure(), None);
 }

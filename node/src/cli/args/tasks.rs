@@ -34,6 +34,9 @@ pub struct RunTaskArgs {
     /// The alias of one domain [default: all domains]
     #[arg(long)]
     pub domain: Option<String>,
+    /// With statistics: accept that the users of the finding users-lost can no longer reset.
+    #[arg(long, conflicts_with = "domain")]
+    pub accept_losses: bool,
 }
 
 /// A daily task.

@@ -82,7 +82,11 @@ fn format_run(run: &RunView) -> String {
 }
 
 async fn request_run(args: &RunTaskArgs) -> Result<(), CliError> {
-    let body = json!({ "task": args.task, "domain": args.domain });
+    let body = if args.accept_losses {
+        json!({ "task": args.task, "accept_losses": true })
+    } else {
+        json!({ "task": args.task, "domain": args.domain })
+    };
     let response: Value = client(&args.output)?.post("/api/v1/tasks/run", &body).await?;
     if args.output.json {
         return print_line(&response.to_string());

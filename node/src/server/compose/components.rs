@@ -244,6 +244,7 @@ impl NodeComponents<'_> {
                 .router_with_monitoring(served_sites, monitoring)
                 .merge(health::probe_router(Arc::clone(&health)))
         };
+        cluster.board().set_lacks_self_service(!self.config.served_sites.contains(&ServedSite::SelfService));
         let all = router(&ServedSite::ALL);
         let public = if self.config.served_sites == ServedSite::ALL {
             all.clone()

@@ -94,7 +94,7 @@ impl LeaderTasks {
         duties.spawn("the backups", backup_scheduler.run());
         let streaks = outcome_streaks::run(notice_ports.clone(), data.clone());
         duties.spawn("the failed requests", streaks);
-        let sites = site_probe::run(Arc::clone(&notice_ports.consensus), data);
+        let sites = site_probe::run(notice_ports.clone(), data);
         duties.spawn("the site URLs", sites);
         let objects = tracking::keep_updated(notice_ports.clone());
         duties.spawn("the groups and OUs", objects);

@@ -36,8 +36,9 @@ impl SmtpRefusal {
             "5.4.1" => text.contains("recipient address rejected"),
             _ => NO_SUCH_MAILBOX_TEXTS.iter().any(|words| text.contains(words)),
         };
-        // Postfix delays its refusal of the sender until it knows the recipient.
-        let is_about_sender = stage == SmtpStage::Sender || text.contains("sender address rejected");
+        // Postfix and Exim delay their refusal of the sender until they know the recipient.
+        let is_about_sender = stage == SmtpStage::Sender
+            || ["sender address rejected", "sender verify failed"].iter().any(|words| text.contains(words));
         match code {
             ..500 => Self::Temporary,
             530 | 534 | 535 | 538 => Self::Account,
@@ -86,6 +87,12 @@ mod tests {
                 SmtpRefusal::Other,
             ),
             (Recipient, 550, "5.7.54 SMTP; Unable to relay recipient", SmtpRefusal::Other),
+            (
+                Recipient,
+                550,
+                "Verification failed for <a@b.example> Unknown user Sender verify failed",
+                SmtpRefusal::Other,
+            ),
             (Recipient, 550, "relay not permitted", SmtpRefusal::Other),
             (
                 Content,

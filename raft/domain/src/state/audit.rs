@@ -346,6 +346,8 @@ pub enum AuditEvent {
     ResetElsewhere {
         at: Timestamp,
     },
+    /// An administrator has accepted that users can no longer reset.
+    LossesAccepted,
 }
 
 /// What is done to many profiles.

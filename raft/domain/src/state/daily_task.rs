@@ -12,7 +12,7 @@ mod statistics;
 
 pub use registration::Invitee;
 pub use selection::ReminderSelection;
-pub use statistics::{PolicyStatistics, UserStatistics};
+pub use statistics::{AbleUsers, PolicyStatistics, UserStatistics};
 
 use crate::config::RealmConfig;
 use crate::config::schedule::TaskKind;
@@ -395,6 +395,8 @@ pub enum TaskStep {
         id: ApiTokenId,
         creator_left: bool,
     },
+    /// Forgets who could reset at the last count, and requests another.
+    AcceptLosses,
 }
 
 /// How a run advances.

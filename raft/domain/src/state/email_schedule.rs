@@ -2,9 +2,7 @@
 
 use super::RealmState;
 use crate::email::{EmailDeliveryError, EmailResult, EmailState, QueuedEmail};
-use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
-use std::collections::BTreeSet;
 
 const MINUTE: Span = Span::minutes(1);
 /// Somebody waits for an email that is of no use after this time.
@@ -13,9 +11,6 @@ const MAX_AWAITED_LIFETIME: Span = Span::hours(2);
 const MAX_PER_WINDOW: u64 = QueuedEmail::MAX_CLOSED as u64 / 2;
 /// How many refusals within a minute, with no success since, pause bulk email.
 const MAX_REFUSALS: usize = 3;
-/// Fewer refusals may be due to these users' addresses, or to one email's content.
-const MIN_REFUSED_USERS: usize = 3;
-const REFUSAL_MEMORY: Span = Span::hours(1);
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum EmailPriority {
@@ -55,9 +50,9 @@ impl RealmState {
 
     /// Why emails wait, if an administrator has to act. Greylisting and a new leader are no failures.
     #[must_use]
-    pub fn outbox_failure(&self, now: Timestamp) -> Option<EmailDeliveryError> {
+    pub fn outbox_failure(&self) -> Option<EmailDeliveryError> {
         let last_sent_at = self.last_email_sent_at();
-        let failure = self.outbox.values().filter(|email| email.content().is_some()).find_map(|email| {
+        self.outbox.values().filter(|email| email.content().is_some()).find_map(|email| {
             email.tries.last_error.filter(|error| match error {
                 EmailDeliveryError::Handover
                 | EmailDeliveryError::Unanswered
@@ -67,44 +62,11 @@ impl RealmState {
                         && !email.has_unfinished_attempt()
                         && last_sent_at < Some(email.queued_at)
                 }
-                // The connection works again, perhaps from another leader, long before the next attempt.
-                EmailDeliveryError::Unreachable | EmailDeliveryError::Timeout => {
-                    last_sent_at <= Some(email.queued_at)
-                }
-                _ => true,
+                EmailDeliveryError::Unsendable => true,
+                // The server works again, perhaps for another leader, long before the next attempt.
+                _ => last_sent_at <= Some(email.queued_at),
             })
-        });
-        failure.or_else(|| self.refusal_for_several_users(now))
-    }
-
-    /// The last refusal, if the emails of several users in a row got one. It holds until an email to one of those users is accepted, since
-    /// a server may refuse only some addresses.
-    pub(crate) fn refusal_for_several_users(&self, now: Timestamp) -> Option<EmailDeliveryError> {
-        let mut emails: Vec<_> = self.outbox.values().collect();
-        emails.sort_by_key(|email| email.queued_at);
-        let (mut in_a_row, mut affected): (BTreeSet<KeyedHash>, BTreeSet<KeyedHash>) = Default::default();
-        let mut last_refusal: Option<(Timestamp, Option<EmailDeliveryError>)> = None;
-        for email in emails {
-            if matches!(email.state, EmailState::Closed { result: EmailResult::Sent, .. }) {
-                in_a_row.clear();
-                if email.subject.is_some_and(|user| affected.contains(&user)) {
-                    affected.clear();
-                }
-            } else if let (Some(user), Some(at)) = (email.subject, email.refused_at()) {
-                if last_refusal.is_some_and(|(last, _)| email.queued_at.since(last) > REFUSAL_MEMORY) {
-                    (in_a_row, affected) = Default::default();
-                }
-                in_a_row.insert(user);
-                if in_a_row.len() >= MIN_REFUSED_USERS {
-                    affected.extend(&in_a_row);
-                }
-                if last_refusal.is_none_or(|(last, _)| at >= last) {
-                    last_refusal = Some((at, email.tries.last_error));
-                }
-            }
-        }
-        let (at, error) = last_refusal?;
-        error.filter(|_| !affected.is_empty() && now.since(at) <= REFUSAL_MEMORY)
+        })
     }
 
     fn email_priority(&self, email: &QueuedEmail) -> EmailPriority {

@@ -46,6 +46,8 @@ pub enum EventKind {
     WindowStart,
     /// Of a user: a ticket for a reset, whatever came of it.
     ResetBegun,
+    /// Of a user, by anybody.
+    MethodRemoved,
 }
 
 impl EventKind {
@@ -57,9 +59,11 @@ impl EventKind {
             Self::LinkSent | Self::CallDeclined | Self::DuplicateId | Self::SetupLinkMade => Span::days(1),
             Self::ApprovalDenied | Self::ObjectionAlerted => Span::days(7),
             // Longer than an objection's link reaches back.
-            Self::AnswersWritten | Self::AddressWritten | Self::WindowStart | Self::ResetBegun => {
-                Span::days(8)
-            }
+            Self::AnswersWritten
+            | Self::AddressWritten
+            | Self::WindowStart
+            | Self::ResetBegun
+            | Self::MethodRemoved => Span::days(8),
             Self::EmailSent | Self::OperatorSignedIn | Self::WouldBeRefused(_) => Span::days(400),
         }
     }
@@ -176,6 +180,7 @@ impl RealmState {
                 EventKind::AddressRemoved
             }
             (AuditEvent::TicketOpened(_, TicketKind::Reset), _) => EventKind::ResetBegun,
+            (AuditEvent::CredentialRemoved(_) | AuditEvent::Unregistered(_), _) => EventKind::MethodRemoved,
             (AuditEvent::PasscodeSpent, _) => EventKind::PasscodeSpent,
             (AuditEvent::NotServed(Site::SelfService), Actor::Realm) => EventKind::DuplicateId,
             _ => return None,

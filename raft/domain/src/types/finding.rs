@@ -86,6 +86,13 @@ impl Finding {
         Self { effect: Some(effect), ..self }
     }
 
+    #[must_use]
+    pub fn in_doubt(self, effect: Effect) -> Self {
+        let doubt =
+            Self { severity: Severity::Warning, impact: FindingCode::Other.impact().to_owned(), ..self };
+        doubt.with_effect(Effect::InDoubt(Box::new(effect)))
+    }
+
     pub fn set_effect(&mut self, effect: Effect) {
         self.effect = Some(effect);
     }

@@ -2,11 +2,15 @@
 //!
 //! The board is not replicated, so it works without a quorum. It reads no clock: [`FindingBoard::advance`] ages it.
 
+mod outcomes;
+
 use super::finding::{Finding, FindingCode, FindingKey, merge_findings};
-use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
-use super::ids::{ConnectionId, KeyedHash, NodeId, PolicyId};
-use super::outcome_streak::{OutcomeStreak, UserFailure};
-use super::time::{Span, Timestamp};
+use super::health_report::{
+    BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport, UserSuccess,
+};
+use super::ids::{ConnectionId, NodeId, PolicyId};
+use super::outcome_streak::OutcomeStreak;
+use super::time::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -16,7 +20,6 @@ const MAX_REPORT_AGE: Span = Span::seconds(15);
 const AGE_TOLERANCE: Span = Span::seconds(2);
 const MAX_BINDS: usize = 256;
 const MAX_EVENTS: usize = 256;
-const STREAKS_SOURCE: &str = "streaks";
 
 /// What this node knows about the health of the realm.
 #[derive(Debug, Default)]
@@ -41,6 +44,10 @@ struct BoardState {
     streaks: BTreeMap<String, OutcomeStreak>,
     site_urls: BTreeMap<String, bool>,
     peers: BTreeMap<NodeId, PeerReport>,
+    lacks_self_service: bool,
+    successes: BTreeMap<UserSuccess, Span>,
+    /// How long each finding has been listed with these words.
+    finding_ages: BTreeMap<(FindingKey, String), Span>,
     has_changed: bool,
 }
 
@@ -158,6 +165,10 @@ impl FindingBoard {
         self.lock().has_balancer = has_balancer;
     }
 
+    pub fn set_lacks_self_service(&self, is_lacking: bool) {
+        self.lock().lacks_self_service = is_lacking;
+    }
+
     pub fn set_reaches_mail(&self, reaches_mail: Option<bool>) {
         self.lock().reaches_mail = reaches_mail;
     }
@@ -201,70 +212,6 @@ impl FindingBoard {
         state.site_urls = site_urls;
     }
 
-    pub fn record_failure(&self, failure: UserFailure, now: Timestamp) {
-        let subject = failure.finding.subject.clone();
-        self.lock()
-            .streaks
-            .entry(subject.clone())
-            .or_insert_with(|| OutcomeStreak::new(failure.finding.clone()));
-        self.change_streak(&subject, now, |streak| streak.add_failure(failure, now));
-    }
-
-    pub fn record_success(&self, subject: &str, user: KeyedHash, now: Timestamp) {
-        self.change_streak(subject, now, |streak| streak.add_success(user, now));
-    }
-
-    /// The user's task has ended, so a failure that they might have overcome counts now.
-    pub fn confirm_failure(&self, subject: &str, user: KeyedHash, now: Timestamp) {
-        self.change_streak(subject, now, |streak| streak.confirm(user, now));
-    }
-
-    /// Ends the refusals for lack of a right, once a check has found the missing right. The check also sees the repair.
-    pub fn explain_refused_rights(&self, alias: &str, now: Timestamp) {
-        if self.refused_for_rights_at(alias).is_some() {
-            self.change_streak(alias, now, OutcomeStreak::clear);
-        }
-    }
-
-    /// When the directory last refused a reset for lack of a right, on any node.
-    #[must_use]
-    pub fn refused_for_rights_at(&self, alias: &str) -> Option<Timestamp> {
-        self.lock().streaks.get(alias).filter(|streak| streak.lacks_right).map(|streak| streak.changed_at)
-    }
-
-    fn change_streak(&self, subject: &str, now: Timestamp, change: impl FnOnce(&mut OutcomeStreak)) {
-        let mut state = self.lock();
-        let Some(streak) = state.streaks.get_mut(subject) else { return };
-        let before = streak.clone();
-        change(streak);
-        if *streak != before {
-            // Another node's clock may be ahead.
-            streak.changed_at = now.max(before.changed_at.plus(Span(1)));
-            state.has_changed = true;
-        }
-        drop(state);
-        self.judge_streaks(now);
-    }
-
-    /// Takes in those that another node has sent, or that this one has saved.
-    pub fn merge_streaks(&self, streaks: BTreeMap<String, OutcomeStreak>) {
-        let mut state = self.lock();
-        for (subject, streak) in streaks {
-            if state.streaks.get(&subject).is_none_or(|held| held.changed_at < streak.changed_at) {
-                state.streaks.insert(subject, streak);
-            }
-        }
-    }
-
-    /// Brings their findings up to date.
-    pub fn judge_streaks(&self, now: Timestamp) {
-        let mut state = self.lock();
-        state.streaks.retain(|_, streak| now < streak.ends_at);
-        let findings = state.streaks.values().filter_map(|streak| streak.finding(now)).collect();
-        drop(state);
-        self.set(STREAKS_SOURCE, findings);
-    }
-
     /// This node's report.
     #[must_use]
     pub fn own(&self) -> HealthReport {
@@ -281,6 +228,8 @@ impl FindingBoard {
             rehearsals: state.rehearsals.clone(),
             has_balancer: state.has_balancer,
             reaches_mail: state.reaches_mail,
+            lacks_self_service: state.lacks_self_service,
+            successes: Vec::from_iter(state.successes.clone()),
         }
     }
 
@@ -309,6 +258,7 @@ impl FindingBoard {
         for age in state.rehearsals.values_mut().flatten() {
             age.0 = age.0.saturating_add(elapsed.0);
         }
+        state.age_outcomes(elapsed);
         state.events.retain(|_, event| {
             event.time_left = Span(event.time_left.0.saturating_sub(elapsed.0));
             event.time_left.0 > 0

@@ -122,6 +122,7 @@ finding_codes! {
     RehearsalFailed, "rehearsal-failed", Bad, "Users of this policy cannot reset on this node.", StopsPolicy;
     RehearsalSlow, "rehearsal-slow", Note, "Users may wait long for each page.";
     NobodyRegistered, "nobody-registered", Note, "Users who have not registered need the helpdesk for a reset.";
+    UsersLost, "users-lost", Warning, "These users need the helpdesk for a reset.";
     StepsFailing, "steps-failing", Bad, "Resets that need this step fail.", StopsSome;
     BalancerLost, "balancer-lost", Warning, "Users of this load balancer do not reach this node.";
     UntrustedProxy, "untrusted-proxy", Warning, "If it is a load balancer, all its users share one limit, and are refused now.";

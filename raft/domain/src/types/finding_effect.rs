@@ -24,4 +24,14 @@ pub enum Effect {
     StopsSite,
     StopsSome,
     StopsAll,
+    /// It is not known whether this effect holds.
+    InDoubt(Box<Self>),
+}
+
+impl Effect {
+    /// Whether it is in doubt or not.
+    #[must_use]
+    pub fn if_true(self) -> Self {
+        if let Self::InDoubt(effect) = self { *effect } else { self }
+    }
 }

@@ -27,7 +27,7 @@ pub struct HealthReport {
     pub binds: Vec<BindObservation>,
     /// By subject: the newest that the node knows of.
     pub streaks: BTreeMap<String, OutcomeStreak>,
-    /// Whether each site URL that the node has ever reached still answers.
+    /// Whether each site URL to which the node has ever connected passes its probe.
     pub site_urls: BTreeMap<String, bool>,
     /// How long ago a rehearsal passed on the node. `None` for a policy in which it found nobody to try.
     pub rehearsals: BTreeMap<PolicyId, Option<Span>>,
@@ -35,6 +35,17 @@ pub struct HealthReport {
     pub has_balancer: bool,
     /// Whether some mail server passes the node's test. Other voters test only while none passes the leader's.
     pub reaches_mail: Option<bool>,
+    pub lacks_self_service: bool,
+    /// With how long ago the last of each was.
+    pub successes: Vec<(UserSuccess, Span)>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UserSuccess {
+    Reset,
+    /// Any task, through this site URL.
+    TaskAt(String),
 }
 
 /// A date on which something stops working.

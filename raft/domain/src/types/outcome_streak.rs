@@ -1,9 +1,9 @@
-//! Real requests that fail for several users in a row, whatever the server answers.
+//! Real requests of one kind that fail for several users in a row, whatever the server answers.
 //!
-//! Key holders exchange their streaks and save them, so a finding outlasts a restart. The newest copy of a streak wins.
+//! Invariant: time never ends a raised streak. Key holders exchange their streaks and save them, and the newest copy wins.
 
 use super::finding::{Effect, Finding, Severity};
-use super::ids::KeyedHash;
+use super::ids::{KeyedHash, NodeId};
 use super::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -11,73 +11,86 @@ use std::collections::BTreeMap;
 /// Fewer users may have reasons of their own.
 const MIN_USERS: usize = 3;
 const MAX_USERS: usize = 100;
+const FRESH_FOR: Span = Span::hours(1);
 
 /// One user's failed request.
 pub struct UserFailure {
-    pub user: KeyedHash,
+    pub user: UserTag,
     /// What is raised once it has happened to enough users. Its subject names the streak.
     pub finding: Finding,
     /// Until then the user may still succeed.
     pub counts_from: Timestamp,
-    /// How long it counts.
-    pub life: Span,
     pub lacks_right: bool,
+    /// The node on which a rehearsal with this user has failed in the same way.
+    pub reproduced_on: Option<NodeId>,
 }
 
 impl UserFailure {
-    /// One that counts at once, and for an hour.
     #[must_use]
-    pub fn new(user: KeyedHash, finding: Finding, now: Timestamp) -> Self {
-        Self { user, finding, counts_from: now, life: Span::hours(1), lacks_right: false }
+    pub fn new(user: impl Into<UserTag>, finding: Finding, now: Timestamp) -> Self {
+        Self { user: user.into(), finding, counts_from: now, lacks_right: false, reproduced_on: None }
     }
 }
 
 /// The start of a user's keyed hash, which is enough to tell a few users apart.
-type UserTag = u32;
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct UserTag(u32);
+
+impl From<KeyedHash> for UserTag {
+    fn from(KeyedHash([a, b, c, d, ..]): KeyedHash) -> Self {
+        Self(u32::from_be_bytes([a, b, c, d]))
+    }
+}
+
 /// Each with the time from which their failure counts.
 type FailedUsers = BTreeMap<UserTag, Timestamp>;
-
-fn count(users: &FailedUsers, now: Timestamp) -> usize {
-    users.values().filter(|from| **from <= now).count()
-}
-
-fn tag(KeyedHash([a, b, c, d, ..]): KeyedHash) -> UserTag {
-    UserTag::from_be_bytes([a, b, c, d])
-}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutcomeStreak {
     pub(super) changed_at: Timestamp,
-    pub(super) ends_at: Timestamp,
+    #[serde(rename = "ends_at")]
+    stale_at: Timestamp,
     finding: Finding,
     /// Whether the directory has refused the latest request for lack of a right.
     pub(super) lacks_right: bool,
     /// Those who have failed since the last success.
     in_a_row: FailedUsers,
-    /// Those of earlier rows that were long enough. Only their success ends the finding.
+    /// Nodes of 0.5.0 need the field.
     affected: FailedUsers,
+    /// A rehearsal that has passed while users failed is too small a check, so only this one can end the streak.
+    #[serde(default)]
+    reproduced: Option<(NodeId, UserTag)>,
 }
 
 impl OutcomeStreak {
     pub(super) fn new(finding: Finding) -> Self {
-        let never = Timestamp(0);
-        Self {
-            changed_at: never,
-            ends_at: never,
-            finding,
-            lacks_right: false,
-            in_a_row: BTreeMap::new(),
-            affected: BTreeMap::new(),
-        }
+        let (changed_at, stale_at, in_a_row, affected) = Default::default();
+        Self { changed_at, stale_at, finding, lacks_right: false, in_a_row, affected, reproduced: None }
+    }
+
+    fn count(&self, now: Timestamp) -> usize {
+        self.in_a_row.values().filter(|from| **from <= now).count()
     }
 
     fn is_raised(&self, now: Timestamp) -> bool {
-        count(&self.affected, now).max(count(&self.in_a_row, now)) >= MIN_USERS
+        self.count(now) >= MIN_USERS
+    }
+
+    pub(super) fn is_stale(&self, now: Timestamp) -> bool {
+        now >= self.stale_at
+    }
+
+    /// The failure that this node can try again.
+    #[must_use]
+    pub fn repeatable(&self, node: NodeId, now: Timestamp) -> Option<UserFailure> {
+        let (_, user) = self.reproduced.filter(|(on, _)| *on == node && self.is_raised(now))?;
+        Some(UserFailure { reproduced_on: Some(node), ..UserFailure::new(user, self.finding.clone(), now) })
     }
 
     pub(super) fn add_failure(&mut self, failure: UserFailure, now: Timestamp) {
-        let UserFailure { user, finding, counts_from, life, lacks_right } = failure;
-        if now >= self.ends_at {
+        let UserFailure { user, finding, counts_from, lacks_right, reproduced_on } = failure;
+        if self.is_stale(now) && self.finding(now).is_none() {
             self.clear();
         }
         let mildness = |finding: &Finding| (finding.severity, finding.effect() == Effect::None);
@@ -85,61 +98,45 @@ impl OutcomeStreak {
         if self.is_raised(now) && mildness(&finding) > mildness(&self.finding) {
             return;
         }
-        (self.finding, self.lacks_right) = (finding, lacks_right);
-        let from = self.in_a_row.get(&tag(user)).filter(|from| **from <= now).copied();
+        (self.finding, self.lacks_right, self.reproduced) =
+            (finding, lacks_right, reproduced_on.map(|node| (node, user)));
+        let from = self.in_a_row.get(&user).filter(|from| **from <= now).copied();
         if self.in_a_row.len() >= MAX_USERS {
             self.in_a_row.pop_first();
         }
-        self.in_a_row.insert(tag(user), from.unwrap_or(counts_from));
-        self.ends_at = self.ends_at.max(counts_from.plus(life));
-    }
-
-    pub(super) fn add_success(&mut self, user: KeyedHash, now: Timestamp) {
-        // A user who overcomes a refusal within their task has not failed.
-        for users in [&mut self.in_a_row, &mut self.affected] {
-            users.retain(|other, from| *other != tag(user) || *from <= now);
-        }
-        if self.in_a_row.len() >= MIN_USERS || self.is_raised(now) {
-            self.affected.append(&mut self.in_a_row);
-        }
-        self.in_a_row.clear();
-        if self.affected.contains_key(&tag(user)) || self.affected.len() < MIN_USERS {
-            self.affected.clear();
-        }
-        while self.affected.len() > MAX_USERS {
-            self.affected.pop_first();
-        }
+        self.in_a_row.insert(user, from.unwrap_or(counts_from));
+        self.stale_at = self.stale_at.max(counts_from.plus(FRESH_FOR));
     }
 
     /// The user has given up, so their failure counts from now on.
     pub(super) fn confirm(&mut self, user: KeyedHash, now: Timestamp) {
-        for users in [&mut self.in_a_row, &mut self.affected] {
-            users.entry(tag(user)).and_modify(|from| *from = now.min(*from));
-        }
+        self.in_a_row.entry(user.into()).and_modify(|from| *from = now.min(*from));
     }
 
     pub(super) fn clear(&mut self) {
-        self.lacks_right = false;
+        (self.lacks_right, self.reproduced) = (false, None);
         self.in_a_row.clear();
         self.affected.clear();
     }
 
     pub(super) fn finding(&self, now: Timestamp) -> Option<Finding> {
-        let finding = (now < self.ends_at).then(|| self.finding.clone())?;
-        let is_mentioned_early =
-            finding.code.severity() == Severity::Note && finding.severity == Severity::Bad;
-        let partial = Finding { impact: finding.code.impact().to_owned(), ..finding.clone() };
+        let finding = self.finding.clone();
         if !self.is_raised(now) {
-            let note = partial.with_severity(Severity::Note).with_effect(Effect::None);
-            return (is_mentioned_early && count(&self.in_a_row, now) > 0).then_some(note);
+            let is_mentioned_early =
+                finding.code.severity() == Severity::Note && finding.severity == Severity::Bad;
+            let note = Finding { impact: finding.code.impact().to_owned(), ..finding }
+                .with_severity(Severity::Note)
+                .with_effect(Effect::None);
+            return (is_mentioned_early && self.count(now) > 0 && !self.is_stale(now)).then_some(note);
         }
-        // Another user has passed since.
-        let is_partial = finding.effect() == Effect::StopsDirectory && !self.affected.is_empty();
-        let finding = if is_partial { partial.with_effect(Effect::StopsSome) } else { finding };
-        Some(Finding {
-            what: format!("{} This has happened to several users in a row.", finding.what),
-            ..finding
-        })
+        let what = format!("{} This has happened to several users in a row.", finding.what);
+        if !self.is_stale(now) {
+            return Some(Finding { what, ..finding });
+        }
+        let effect = Some(finding.effect()).filter(|effect| *effect != Effect::None)?;
+        let what = format!("{what} Nobody has tried for an hour.");
+        let remedy = format!("Reset a test user's password; a success ends this. {}", finding.remedy);
+        Some(Finding { what, remedy, ..finding }.in_doubt(effect))
     }
 }
 
@@ -150,7 +147,7 @@ mod tests {
 
     /// `-` is a failure, `?` one that counts after five minutes, `!` the end of that user's task, `+` a success, and `=` minutes.
     fn effect_after(events: &str) -> Option<Effect> {
-        let finding = Finding::new(FindingCode::StepsFailing, "", "").with_effect(Effect::StopsDirectory);
+        let finding = Finding::new(FindingCode::StepsFailing, "", "");
         let (mut streak, mut now) = (OutcomeStreak::new(finding.clone()), Timestamp(1));
         for (sign, number) in events.split(' ').map(|event| event.split_at(1)) {
             let number: u8 = number.parse().unwrap();
@@ -161,7 +158,7 @@ mod tests {
                 "?" => streak
                     .add_failure(UserFailure { counts_from: now.plus(Span::minutes(5)), ..failure }, now),
                 "!" => streak.confirm(user, now),
-                "+" => streak.add_success(user, now),
+                "+" => streak.clear(),
                 _ => now = now.plus(Span::minutes(number.into())),
             }
         }
@@ -169,28 +166,30 @@ mod tests {
     }
 
     #[test]
-    fn three_users_in_a_row_count_until_one_of_them_succeeds_or_an_hour_has_passed() {
-        let (all, some) = (Some(Effect::StopsDirectory), Some(Effect::StopsSome));
+    fn three_users_in_a_row_count_until_a_success_and_are_in_doubt_after_an_hour() {
+        let (stops, may_stop) = (Some(Effect::StopsSome), Some(Effect::InDoubt(Box::new(Effect::StopsSome))));
         for (events, expected) in [
             ("-1 -1 -1 -2", None),
             ("-1 -2 +4 -3", None),
-            ("-1 -2 -3", all.clone()),
-            ("-1 -2 -3 +4 +5", some.clone()),
-            ("-1 -2 -3 +4 -5 +5", None),
-            ("-1 -2 -3 +4 +2", None),
-            ("-1 -2 -3 ?5 +5", some.clone()),
-            ("?1 ?2 ?3 +4 =5", some.clone()),
-            ("?1 ?2 ?3 +4 +1 =5", None),
-            ("-1 -2 -3 +4 =59", some),
-            ("-1 -2 -3 =60", None),
-            ("-1 -2 -3 =60 -4", None),
+            ("-1 -2 =60 -3", None),
+            ("-1 -2 -3 =59", stops.clone()),
+            ("-1 -2 -3 +4", None),
+            ("-1 -2 -3 =60", may_stop),
+            ("-1 -2 -3 =60 -4", stops.clone()),
+            ("-1 -2 -3 =60 +4", None),
             ("?1 ?2 ?3 =4", None),
             ("?1 ?2 ?3 +3 =5", None),
-            ("?1 ?2 ?3 =5", all.clone()),
-            ("?1 ?2 ?3 =5 ?1", all.clone()),
-            ("?1 ?2 ?3 !1 !2 !3", all),
+            ("?1 ?2 ?3 =5 ?1", stops.clone()),
+            ("?1 ?2 ?3 !1 !2 !3", stops),
         ] {
             assert_eq!(effect_after(events), expected, "{events}");
         }
+    }
+
+    #[test]
+    fn a_streak_of_the_previous_release_opens() {
+        let finding = serde_json::json!(Finding::new(FindingCode::StepsFailing, "", ""));
+        let saved = serde_json::json!({ "changed_at": 1, "ends_at": 9, "finding": finding, "lacks_right": false, "in_a_row": { "1": 1, "2": 1, "3": 1 }, "affected": {} });
+        assert!(serde_json::from_str::<OutcomeStreak>(&saved.to_string()).unwrap().is_raised(Timestamp(2)));
     }
 }

@@ -19,7 +19,6 @@ use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepChoice, St
 use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor};
-use passquorum_domain::types::error_code::ErrorCode;
 use remaining::{OfferedMethod, RemainingMethods};
 
 /// The field of the button that leads back to the choice.
@@ -277,7 +276,7 @@ async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
     } else {
         MessageKey("methods-too-few")
     };
-    Ok(AppError::new(ErrorCode::Forbidden).with_message(reason))
+    Ok(AppError::excused(reason))
 }
 
 fn build_form(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {

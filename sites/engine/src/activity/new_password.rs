@@ -17,7 +17,6 @@ use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
-use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
@@ -55,12 +54,12 @@ pub(super) async fn load_rules(context: &RunContext<'_>) -> Result<UserRules, Ap
 pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), AppError> {
     let owner = context.password_owner().await?;
     if !context.policy()?.safeguards.allows_password(owner.record.status) {
-        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("smart-card-only")));
+        return Err(AppError::excused(MessageKey("smart-card-only")));
     }
     if owner.may_change {
         return Ok(());
     }
-    Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("password-is-managed")))
+    Err(AppError::excused(MessageKey("password-is-managed")))
 }
 
 /// Whether the rules may differ between the users of one management policy.

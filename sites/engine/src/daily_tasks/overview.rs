@@ -207,3 +207,17 @@ pub async fn request_run(
     }
     Ok(tasks.len())
 }
+
+/// Ends the finding about users who can no longer reset, and counts again.
+pub async fn accept_losses(ports: &Ports, actor: &Actor, task: &str) -> Result<usize, AppError> {
+    if task != DailyTask::Statistics.name() {
+        return Err(AppError::bad_input("Only the task statistics can accept losses."));
+    }
+    ports
+        .commit(
+            actor.clone(),
+            Action::DailyTask { task: DailyTask::Statistics, step: TaskStep::AcceptLosses },
+        )
+        .await
+        .map(|_| 1)
+}

@@ -3,6 +3,7 @@
 use crate::error::AppError;
 use crate::methods::credentials;
 use crate::ports::Ports;
+use crate::profiles::losses;
 use crate::profiles::user_count::{self, PolicyCount, UserCount};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::DomainConnection;
@@ -52,6 +53,7 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
         policies: policies.into_iter().map(to_statistics).collect(),
         left_out: config.connections.iter().filter(is_skipped).map(|connection| connection.id).collect(),
         with_questions: Some(with_questions),
+        able_users: Box::pin(losses::count_able_users(ports, &config)).await?,
         ..UserStatistics::default()
     };
     Ok(statistics.with_trend_from(ports.current_state().await?.statistics()))

@@ -43,7 +43,7 @@ impl ResetWrite {
             return result;
         };
         match &result {
-            Ok(()) => outcomes::record_success(ports, &connection.alias, self.subject),
+            Ok(()) => outcomes::record_success(ports, &connection.alias),
             _ if self.is_privileged && is_denied(&result) => {}
             Err(error) => outcomes::record_refused_reset(
                 ports,

@@ -36,8 +36,8 @@ const MAX_REST: Duration = Duration::from_secs(120);
 const RECHECK_INTERVAL: Span = Span::hours(1);
 /// The daily count replaces a listing before that.
 const MAX_LISTING_AGE: Span = Span::hours(48);
-/// Answers reach the listed controller within this time after their audit record.
-const MAX_WRITE_DELAY: Span = Span::hours(1);
+/// Answers reach the listed controller within this time after their audit record, also from a distant site.
+const MAX_WRITE_DELAY: Span = Span::days(1);
 
 type Markers = Vec<BTreeSet<u32>>;
 

@@ -8,7 +8,6 @@ use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::error_code::ErrorCode;
 
 /// Fails if the run may not continue from where this request comes.
 pub(super) async fn check_location(context: &RunContext<'_>) -> Result<(), AppError> {
@@ -17,7 +16,7 @@ pub(super) async fn check_location(context: &RunContext<'_>) -> Result<(), AppEr
     // A refusal counts as a start, so that one cookie cannot fill the audit log.
     check_start_limit(app, &app.ports.consensus.local_state(), context.config(), context.origin)?;
     context.audit_location_refusal(failure::OUTSIDE).await?;
-    Err(AppError::new(ErrorCode::Forbidden).with_message(reason))
+    Err(AppError::excused(reason))
 }
 
 /// Counts a started task or search against its origin. Fails if the origin has reached its limit.

@@ -1,5 +1,6 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
+mod outcome;
 mod page;
 pub(super) mod start;
 
@@ -17,7 +18,7 @@ use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
 use crate::methods::calls::NUMBER_FIELD;
-use crate::outcomes;
+
 use crate::ports::request_state;
 use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
@@ -278,7 +279,7 @@ impl Engine {
         });
         let submitted = self.with_timing_guard(&run_config, progress, submission).await;
         log_activity(run_config.current_activity(progress), submitted.as_ref().map(|(_, next)| next));
-        self.record_outcome(&run_config, progress, submitted.as_ref().map(|(_, next)| next));
+        outcome::record_submission(&self.0, visitor, &run_config, progress, submitted.as_ref());
         let (updated, next) = submitted?;
         Ok(match next {
             NextStep::Advance(_) | NextStep::Stay(_) | NextStep::End(_) => {
@@ -325,28 +326,6 @@ impl Engine {
                 }
             }
         })
-    }
-
-    fn record_outcome(
-        &self,
-        run_config: &RunConfig,
-        progress: &RunProgress,
-        next: Result<&NextStep, &AppError>,
-    ) {
-        let current =
-            run_config.current_activity(progress).filter(|_| progress.kind == WorkflowKind::ForgotPassword);
-        let Some(step) = current.map(activity::label) else { return };
-        let unknown = AppError::new(ErrorCode::UnknownOutcome);
-        let error = match next {
-            Ok(NextStep::Stay(_) | NextStep::Retry(_)) => return,
-            Ok(NextStep::End(RunOutcome::Unknown)) => &unknown,
-            Ok(NextStep::Fail(error)) | Err(error) => error,
-            Ok(NextStep::Advance(_) | NextStep::End(_)) => {
-                return outcomes::record_success(&self.0.ports, step, progress.subject.hash());
-            }
-        };
-        let is_verified = run_config.is_authenticated(progress);
-        outcomes::record_step_error(&self.0.ports, step, progress.subject.hash(), is_verified, error);
     }
 
     /// Runs a step. As long as the user has not proved who they are, it ends at the time grid.

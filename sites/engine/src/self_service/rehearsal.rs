@@ -2,16 +2,20 @@
 //!
 //! Invariant: a rehearsal counts no attempt, sends nothing and changes nothing. No lock that a visitor causes makes it fail.
 
+mod loss_watcher;
 mod record;
+mod repeater;
 mod rights;
 mod sample;
 mod trial;
 
 use crate::app::App;
 use crate::error::AppError;
+use crate::profiles::losses::ANY_LISTING;
 use crate::profiles::survey::UserSurvey;
 use crate::users::listing::Freshness;
 use futures::future::BoxFuture;
+pub use loss_watcher::LossWatcher;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::projections::findings::{Finding, FindingCode, reset_policies};
@@ -20,6 +24,7 @@ use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, Revision};
 use passquorum_domain::types::time::{Span, Timestamp};
 use record::PolicyRecord;
+pub use repeater::Repeater;
 use sample::{Fitness, SampledUsers, UserSample};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -38,7 +43,7 @@ const LISTING_INTERVAL: Duration = Duration::from_secs(3600);
 const LIST_RETRY_DELAY: Duration = Duration::from_secs(60);
 /// Every node takes samples, so a costly listing rests for long.
 const RESTED_LISTING: Freshness = Freshness::Resting(2000);
-const ANY_LISTING: Freshness = Freshness::YoungerThan(Span::days(2));
+
 const SLOW_TRIAL: Duration = Duration::from_secs(10);
 const SLOW_FINDING_LIFE: Span = Span::minutes(10);
 
@@ -67,6 +72,12 @@ impl Rehearser {
     pub fn new(app: App) -> Self {
         let (records, round, rights) = Default::default();
         Self { app, records, round, rights, revision: None, listed_at: None, has_registered_user: false }
+    }
+
+    /// These run beside it, since a rehearsal may hang for long.
+    #[must_use]
+    pub fn companions(&self) -> (Repeater, LossWatcher) {
+        (Repeater::new(self.app.clone()), LossWatcher::new(self.app.clone()))
     }
 
     /// Does what is due. A round through all policies follows a start, a new configuration and each change of a policy's result.

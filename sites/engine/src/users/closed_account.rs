@@ -21,7 +21,7 @@ pub(crate) fn closed_account_error(status: AccountStatus) -> AppError {
     } else {
         MessageKey("task-account-disabled")
     };
-    AppError::new(ErrorCode::Forbidden).with_message(key)
+    AppError::excused(key)
 }
 
 /// A failure is a finding for an hour, or until another account of that OU can be read.

@@ -119,7 +119,7 @@ async fn without_limits_invitations_slow_down_and_wait_for_a_deferred_code() {
     assert!(rollout.send_after(40).is_empty(), "the server's room is kept for the code");
     let accepted = rollout.send_after(20);
     assert_eq!((accepted[0], accepted.len()), (code, 30));
-    assert_eq!(rollout.state.outbox_failure(rollout.now), None);
+    assert_eq!(rollout.state.outbox_failure(), None);
 }
 
 #[tokio::test]

@@ -15,6 +15,7 @@ use passquorum_domain::ports::*;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
 
 /// What happens to the next call that changes the directory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,20 +35,15 @@ pub(crate) enum Controller {
     Fails(DirectoryErrorKind),
 }
 
-/// The answer to one kind of request about these users.
-#[derive(Clone)]
+/// What a relay does to a request.
 pub(crate) struct Refusal {
-    pub(crate) operation: &'static str,
-    pub(crate) reason: DirectoryErrorKind,
-    pub(crate) users: Vec<String>,
+    pub(crate) delay: Duration,
+    pub(crate) reason: Option<DirectoryErrorKind>,
+    /// It refuses only requests about these users.
+    pub(crate) users: Option<Vec<String>>,
 }
 
-impl Refusal {
-    /// The server has answered, so the error has a code.
-    fn to_error(&self) -> DirectoryError {
-        DirectoryError { ad_code: Some(1), ..to_error("dc1.example.com", self.operation, self.reason) }
-    }
-}
+type Relay = Box<dyn Fn(&'static str) -> Option<Refusal> + Send>;
 
 pub(crate) type FakeUser = MemoryUser;
 pub(crate) type FakeDirectory = MemoryDirectory<FakeHost>;
@@ -55,7 +51,7 @@ pub(crate) type FakeDirectory = MemoryDirectory<FakeHost>;
 pub(crate) struct FakeHost {
     domain: Mutex<MemoryDomain>,
     controller: Mutex<Controller>,
-    refusal: Mutex<Option<Refusal>>,
+    relay: Mutex<Option<Relay>>,
     bind_answer: Mutex<Option<Result<PasswordCheck, DirectoryError>>>,
     /// Happens just before the next read of memberships.
     pub(crate) pending_event: Mutex<Option<DirectoryEvent>>,
@@ -80,7 +76,7 @@ pub(crate) struct FakeHost {
     pub(crate) unproven_groups: Mutex<Vec<DistinguishedName>>,
     /// A clock that each search without an index moves forward by its time limit.
     pub(crate) slow_by: Mutex<Option<Arc<FakeClock>>>,
-    pub(crate) listing_delay: Mutex<Option<std::time::Duration>>,
+    pub(crate) listing_delay: Mutex<Option<Duration>>,
 }
 
 /// Long ago, so that a password without a date is no new one.
@@ -108,7 +104,7 @@ impl FakeHost {
         }
         MemoryDirectory(Self {
             domain: Mutex::new(domain),
-            refusal: Mutex::default(),
+            relay: Mutex::default(),
             bind_answer: Mutex::default(),
             pending_event: Mutex::default(),
             controller: Mutex::new(Controller::Up),
@@ -198,12 +194,36 @@ impl FakeHost {
         *lock(&self.controller) = controller;
     }
 
-    pub(crate) fn refuse(&self, refusal: Refusal) {
-        *lock(&self.refusal) = Some(refusal);
+    pub(crate) fn set_relay(&self, relay: impl Fn(&'static str) -> Option<Refusal> + Send + 'static) {
+        *lock(&self.relay) = Some(Box::new(relay));
     }
 
-    fn refusal(&self, operation: &str) -> Option<Refusal> {
-        lock(&self.refusal).clone().filter(|refusal| refusal.operation == operation)
+    /// Fails, or returns the error for some users.
+    async fn pass_relay(
+        &self,
+        operation: &'static str,
+    ) -> Result<Option<(DirectoryError, Vec<String>)>, DirectoryError> {
+        let refusal = lock(&self.relay).as_ref().and_then(|relay| relay(operation));
+        let Some(Refusal { delay, reason, users }) = refusal else { return Ok(None) };
+        if users.is_none() {
+            tokio::time::sleep(delay).await;
+        }
+        let error = match reason {
+            None => return Ok(None),
+            Some(reason @ DirectoryErrorKind::Unreachable) => {
+                Self::error(operation, reason, RetrySafety::Safe)
+            }
+            Some(reason @ DirectoryErrorKind::NoResponse) => {
+                Self::error(operation, reason, RetrySafety::Unknown)
+            }
+            Some(reason) => {
+                DirectoryError { ad_code: Some(1), ..to_error("dc1.example.com", operation, reason) }
+            }
+        };
+        match users {
+            Some(users) => Ok(Some((error, users))),
+            None => Err(error),
+        }
     }
 
     pub(crate) fn user(&self, account: &str) -> FakeUser {
@@ -264,6 +284,7 @@ impl DomainHost for FakeHost {
             lock(&self.near).push(near.as_str().to_owned());
         }
         self.reach(operation)?;
+        let refusal = self.pass_relay(operation).await?;
         if matches!(kind, ReadKind::Scan) {
             *lock(&self.scans) += 1;
             lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_TIMEOUT));
@@ -272,19 +293,19 @@ impl DomainHost for FakeHost {
         if let Some(event) = lock(&self.pending_event).take_if(|_| operation == "read groups") {
             domain.apply(&event);
         }
-        let Some(refusal) = self.refusal(operation) else {
+        let Some((error, refused_users)) = refusal else {
             return action(&mut domain, NOW)
                 .map_err(|reason| Self::error(operation, reason, RetrySafety::Pointless));
         };
         if let ReadKind::Lookup { name: LoginName::Account { account, .. }, .. } = &kind
-            && refusal.users.contains(account)
+            && refused_users.contains(account)
         {
-            return Err(refusal.to_error());
+            return Err(error);
         }
         // Only the action knows whom it reads, so those users are hidden from it.
         let users = domain.users.clone();
-        domain.users.retain(|user| !refusal.users.contains(&user.record.account));
-        let result = action(&mut domain, NOW).map_err(|_| refusal.to_error());
+        domain.users.retain(|user| !refused_users.contains(&user.record.account));
+        let result = action(&mut domain, NOW).map_err(|_| error);
         domain.users = users;
         result
     }
@@ -300,13 +321,12 @@ impl DomainHost for FakeHost {
             other => other.operation(),
         };
         self.reach(operation)?;
+        let refusal = self.pass_relay(operation).await?;
         let refused = |reason| Self::error(operation, reason, RetrySafety::Pointless);
         let mut domain = self.domain();
         let (user, policy) = domain.user_mut(guid).map_err(refused)?;
-        if let Some(refusal) =
-            self.refusal(operation).filter(|refusal| refusal.users.contains(&user.record.account))
-        {
-            return Err(refusal.to_error());
+        if let Some((error, _)) = refusal.filter(|(_, users)| users.contains(&user.record.account)) {
+            return Err(error);
         }
         let mut controller = lock(&self.controller);
         let reason = match *controller {

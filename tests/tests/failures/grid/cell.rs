@@ -24,17 +24,26 @@ const HOST_FAULTS: [(&str, Fault); 4] = [
     ("process frozen", Fault::FrozenProcess),
     ("clock ahead", Fault::ClockAhead),
 ];
-const REALM_FAULTS: [(&str, Fault); 7] = [
+const REALM_FAULTS: [(&str, Fault); 8] = [
     ("saved: no mistake", Fault::Nothing),
     ("saved: wrong password", Fault::WrongPassword),
     ("saved: user filter", Fault::UserFilter),
     ("saved: wrong OU", Fault::WrongOu),
     ("way in: balancer dead, nodes restarted", Fault::DeadBalancer),
     ("way in: URL that no node reaches", Fault::UrlBlocked),
-    ("part: passwords refused", Fault::PartRefused),
+    ("way in: forms refused", Fault::FormsRefused),
+    ("all: controller with a wrong MTU", Fault::WrongMtu),
 ];
-/// Three users in a row of each round.
-const DENY_PART: &str = "add: olcAccess\nolcAccess: {0}to dn.regex=\"^uid=user0[012678],\" attrs=userPassword by self write by * auth";
+/// The entries of this directory are small. Its answer to a ping is still smaller.
+const SMALL_MTU: u16 = 280;
+/// The test with drawn faults shows what these would.
+const COVERED_CELLS: [&str; 5] = [
+    "all: balancer one-way",
+    "all: controller refused",
+    "all: controller silent",
+    "all: mail silent",
+    "all: mail one-way",
+];
 
 #[derive(Clone, Copy)]
 pub(super) enum Link {
@@ -66,7 +75,8 @@ pub(super) enum Fault {
     WrongOu,
     DeadBalancer,
     UrlBlocked,
-    PartRefused,
+    FormsRefused,
+    WrongMtu,
 }
 
 pub(super) struct Cell {
@@ -96,6 +106,7 @@ impl Cell {
                 nodes,
             }));
         }
+        cells.retain(|cell| !COVERED_CELLS.contains(&cell.name.as_str()));
         cells
     }
 
@@ -120,7 +131,14 @@ impl Cell {
             }
             Fault::DeadBalancer => realm.lose_proxy_and_restart().await,
             Fault::UrlBlocked => realm.set_site_url(&format!("https://{CLIENTS}:18445")).await,
-            Fault::PartRefused => realm.directory.configure(DENY_PART).await.unwrap(),
+            Fault::FormsRefused => realm.proxy.as_ref().unwrap().deny("METH_POST").await.unwrap(),
+            Fault::WrongMtu => {
+                let rule =
+                    format!("INPUT -p tcp --sport {LDAPS_PORT} -m length --length {SMALL_MTU}: -j DROP");
+                for node in nodes {
+                    add_rule(realm, node, &rule).await;
+                }
+            }
         }
         Vec::new()
     }
@@ -143,9 +161,13 @@ async fn cut_link(realm: &GridRealm, node: u64, link: Link, cut: Cut) {
         (Cut::OneWay, _) => ("INPUT", format!("--sport {port} -j DROP")),
     };
     for chain in chains.split(' ') {
-        let line = format!("iptables -w -A {chain} -p {protocol} {rule}");
-        realm.nodes.network.inside(node, &line.split(' ').collect::<Vec<_>>()).await.unwrap();
+        add_rule(realm, node, &format!("{chain} -p {protocol} {rule}")).await;
     }
+}
+
+async fn add_rule(realm: &GridRealm, node: u64, rule: &str) {
+    let line = format!("iptables -w -A {rule}");
+    realm.nodes.network.inside(node, &line.split(' ').collect::<Vec<_>>()).await.unwrap();
 }
 
 async fn set_clocks_ahead(realm: &mut GridRealm, nodes: &[u64]) {

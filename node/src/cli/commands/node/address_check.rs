@@ -7,7 +7,6 @@ use crate::cli::commands::{CliError, eprint_line, escape_controls};
 use crate::config::{HostPort, SiteUrl};
 use crate::http::client::dial_any;
 use crate::keys::ca::{CaError, check_host, host_of};
-use passquorum_ad_sync::PresentedChain;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::types::{KeysResponse, NodeResponse};
 
@@ -28,7 +27,7 @@ impl<'a> NewAddress<'a> {
     /// A site's certificate is not judged: the node gets one for the new name only afterwards.
     async fn test(self) -> Result<(), String> {
         match self {
-            Self::Site(url) => site_probe::check_answer(url, PresentedChain::default()).await,
+            Self::Site(url) => site_probe::check_answer(url).await,
             Self::Cluster(address) => {
                 dial_any(address.as_str()).await.map(drop).map_err(|error| error.to_string())
             }

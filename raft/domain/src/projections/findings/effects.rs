@@ -6,7 +6,26 @@ use crate::policy::safeguards::Location;
 use crate::policy::workflow::{Activity, AuthenticationMethod, WorkflowKind};
 use crate::ports::ClusterStatus;
 use crate::types::finding::{Effect, Finding, FindingCode, Severity};
+use crate::types::finding_board::FindingBoard;
+use crate::types::health_report::UserSuccess;
 use crate::types::time::Timestamp;
+use std::collections::BTreeSet;
+
+/// Makes a note of each failed probe of a URL through which users have finished tasks since, and returns those URLs.
+pub(super) fn excuse_used_urls(all: &mut [Finding], board: &FindingBoard) -> BTreeSet<String> {
+    let mut urls = BTreeSet::new();
+    for finding in all.iter_mut().filter(|finding| {
+        finding.code == FindingCode::BalancerLost && finding.effect().if_true() == Effect::StopsSite
+    }) {
+        if board.is_outranked(finding, &UserSuccess::TaskAt(finding.subject.clone())) {
+            (finding.severity, finding.effect) = (Severity::Note, Some(Effect::None));
+            "Users still finish tasks there. An outage at this address would show only after 15 minutes."
+                .clone_into(&mut finding.impact);
+            urls.insert(finding.subject.clone());
+        }
+    }
+    urls
+}
 
 /// Leaves no effect that names a method, a directory, a policy or a site URL.
 pub(super) fn resolve(
@@ -22,19 +41,22 @@ pub(super) fn resolve(
     // A node that has just returned may have reached its URL before the others try again.
     let is_reached = |url: &str| ready.values().any(|report| report.site_urls.get(url) == Some(&true));
     let is_lost = |url: &str| is_way_in(url, status, ready) && !is_reached(url);
-    all.retain(|finding| finding.effect() != Effect::StopsSite || is_lost(&finding.subject));
+    all.retain(|finding| finding.effect().if_true() != Effect::StopsSite || is_lost(&finding.subject));
     let urls = status.members.iter().map(|member| member.site_url.as_str());
-    let urls = urls.filter(|url| is_way_in(url, status, ready));
+    let urls = urls.filter(|url| !url.is_empty() && is_way_in(url, status, ready));
     resolve_parts(all, &Effect::StopsSite, urls, "Users cannot reach the sites at this address.");
     for finding in all.iter_mut() {
-        let is_needed = match finding.effect() {
+        let is_needed = match finding.effect().if_true() {
             Effect::StopsEmailCodes => reset_steps(config).any(|step| offers_email_code(&step)),
             Effect::StopsFactor(factor) => reset_steps(config)
                 .any(|step| step.factors().any(|offered| String::from(offered.clone()) == factor)),
             _ => continue,
         };
         let is_felt = is_needed && finding.node.is_none_or(|node| ready.contains_key(&node));
-        finding.set_effect(if is_felt { Effect::StopsSome } else { Effect::None });
+        match finding.effect() {
+            Effect::InDoubt(_) if is_felt => {}
+            _ => finding.set_effect(if is_felt { Effect::StopsSome } else { Effect::None }),
+        }
     }
     if !config.policies.is_empty() && policies().next().is_none() && !ready.is_empty() {
         let remedy = "On the Admin site, turn on Forgot my password in a policy, and give the policy a group or an OU.";

@@ -4,8 +4,10 @@ use super::verdict::{RealmVerdict, holds_keys, judge_effects, judge_tests};
 use super::{Finding, FindingCode, Severity, effects, findings, node_label};
 use crate::ports::{ClusterStatus, Consensus, MemberRole, MemberStatus};
 use crate::types::feature_level::FeatureLevel;
+use crate::types::finding::Effect;
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
+use crate::types::health_report::UserSuccess;
 
 pub struct Assessment {
     /// The worst first. A red verdict has an error among them, and a partial one at least a warning.
@@ -23,13 +25,24 @@ pub fn assess(consensus: &dyn Consensus) -> Assessment {
     let mut ready = board.peers();
     ready.insert(status.node, board.own());
     let has_directory = ready.values().any(|report| report.reach.values().any(|works| *works));
+    for member in &mut status.members {
+        if ready.get(&member.id).is_some_and(|report| report.lacks_self_service) {
+            member.site_url.clear();
+        }
+    }
     ready.retain(|node, report| report.ready && holds_keys(&status, *node));
+    let used_urls = effects::excuse_used_urls(&mut all, &board);
     let config = state.config().map(AsRef::as_ref);
     if let Some(config) = config {
         effects::resolve(&mut all, config, &status, &ready);
     }
+    for finding in &mut all {
+        if finding.effect() == Effect::StopsAll && board.is_outranked(finding, &UserSuccess::Reset) {
+            finding.set_effect(Effect::StopsSome);
+        }
+    }
     let verdict = judge_effects(&mut all, &status, &ready)
-        .unwrap_or_else(|| judge_tests(config, &status, &ready, has_directory));
+        .unwrap_or_else(|| judge_tests(config, &status, &ready, has_directory, &used_urls));
     let findings = all.into_iter().map(|finding| Finding { effect: None, ..finding }).collect();
     Assessment { findings: merge_findings(findings), verdict }
 }
@@ -129,7 +142,6 @@ mod tests {
     use super::*;
     use crate::projections::findings::tests::status;
     use crate::projections::findings::verdict::ReadyNodes;
-    use crate::types::finding::Effect;
     use crate::types::health_report::HealthReport;
     use crate::types::ids::NodeId;
 

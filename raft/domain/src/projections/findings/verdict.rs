@@ -71,7 +71,7 @@ pub(super) fn holds_keys(status: &ClusterStatus, node: NodeId) -> bool {
         .any(|member| member.id == node && member.joined_as.is_none_or(|role| role.holds_keys()))
 }
 
-/// The verdict if some effect stops users. Its cause becomes an error if it stops all, and at least a warning otherwise.
+/// The verdict if some effect stops users, or may. Its cause becomes an error if it stops all, and at least a warning otherwise.
 pub(super) fn judge_effects(
     findings: &mut [Finding],
     status: &ClusterStatus,
@@ -100,10 +100,14 @@ pub(super) fn judge_effects(
         _ if finding.node.is_some_and(is_avoided) => None,
         Effect::StopsAll => Some(1),
         Effect::StopsSome => Some(2),
+        Effect::InDoubt(_) => Some(3),
         _ => None,
     };
     let causes = findings.iter_mut().filter_map(|finding| Some(((rank(finding)?, finding.node), finding)));
     let (_, cause) = causes.min_by_key(|(rank, _)| *rank)?;
+    if matches!(cause.effect(), Effect::InDoubt(_)) {
+        return Some(RealmVerdict::new(VerdictState::Unknown, &cause.what));
+    }
     let (state, severity) = if is_total {
         (VerdictState::CannotReset, Severity::Bad)
     } else {
@@ -119,6 +123,7 @@ pub(super) fn judge_tests(
     status: &ClusterStatus,
     ready: &ReadyNodes,
     has_directory: bool,
+    used_urls: &BTreeSet<String>,
 ) -> RealmVerdict {
     use VerdictState::{CanReset, Unchecked, Unknown};
     let Some(config) = config.filter(|_| !ready.is_empty()) else {
@@ -147,13 +152,16 @@ pub(super) fn judge_tests(
     let Some(age) = oldest else {
         return RealmVerdict::new(Unknown, "No rehearsal has found a user whom a policy serves.");
     };
-    let evidence = format!("Rehearsals of a reset have passed, the oldest {} s ago.", age.0 / 1000);
+    let mut evidence = format!("Rehearsals of a reset have passed, the oldest {} s ago.", age.0 / 1000);
+    evidence.extend(
+        used_urls.iter().map(|url| format!(" The probe of {url} fails, but users finish tasks there.")),
+    );
     RealmVerdict::new(CanReset, evidence + &describe_unchecked_urls(status, ready))
 }
 
 fn describe_unchecked_urls(status: &ClusterStatus, ready: &ReadyNodes) -> String {
     let mut urls: BTreeSet<_> = status.members.iter().map(|member| member.site_url.as_str()).collect();
-    urls.retain(|url| ready.values().all(|report| !report.site_urls.contains_key(*url)));
+    urls.retain(|url| !url.is_empty() && ready.values().all(|report| !report.site_urls.contains_key(*url)));
     if urls.is_empty() {
         return String::new();
     }

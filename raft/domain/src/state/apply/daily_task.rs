@@ -120,6 +120,14 @@ impl ApplyContext<'_> {
         }
         match step {
             TaskStep::Request => self.request_run(task),
+            TaskStep::AcceptLosses => {
+                if let Some(statistics) = self.state.statistics().cloned() {
+                    *self.state.edit().statistics() =
+                        Some(UserStatistics { able_users: None, ..statistics }.into());
+                }
+                self.audit(AuditEvent::LossesAccepted, None);
+                self.request_run(task)
+            }
             TaskStep::Begin(JsonDocument(plan)) => self.begin_run(task, plan),
             TaskStep::Advance(advance) => self.advance_run(task, *advance),
             TaskStep::Invite(advance, invitations) => {

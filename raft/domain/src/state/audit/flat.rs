@@ -163,6 +163,7 @@ impl AuditEvent {
             Self::LockLifted => "attempt.unlock",
             Self::Objected { .. } => "user.object",
             Self::ObjectionCleared => "objection.clear",
+            Self::LossesAccepted => "task.accept-losses",
             Self::ResetElsewhere { .. } => "password.reset-elsewhere",
             Self::Contact(ContactEvent::Recorded(_)) => "contact.record",
             Self::Contact(ContactEvent::Notified(_)) => "contact.notify",

@@ -123,6 +123,7 @@ impl AuditEvent {
             | Self::MailClosed(..)
             | Self::MailReleased(_)
             | Self::DailyTaskAsked(_)
+            | Self::LossesAccepted
             | Self::PeopleReminded { .. }
             | Self::DailyTaskEnded { .. } => EventGroup::Everything,
         }

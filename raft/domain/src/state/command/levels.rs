@@ -3,6 +3,7 @@
 use super::Action;
 use crate::authentication::credential::CredentialChange;
 use crate::state::audit::AuditEvent;
+use crate::state::daily_task::TaskStep;
 use crate::state::token::ApiScope;
 use crate::types::feature_level::FeatureLevel;
 
@@ -37,6 +38,7 @@ impl Action {
             Self::Backup(change) if change.needs_twelfth_level() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_sealed_webhook_path() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_vouching() => FeatureLevel::TWELFTH,
+            Self::DailyTask { step: TaskStep::AcceptLosses, .. } => FeatureLevel::TWELFTH,
             Self::SealWebhookPath(_) | Self::Contact(_) | Self::CheckDirectory(..) => FeatureLevel::TWELFTH,
             Self::CreateApiToken(token) if token.scopes.contains(&ApiScope::Contacts) => FeatureLevel::TWELFTH,
             Self::ChangeCredential { change: CredentialChange::Add(credential), .. } if !credential.implies_factor() => FeatureLevel::TWELFTH,

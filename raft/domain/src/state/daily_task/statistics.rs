@@ -3,10 +3,13 @@
 use crate::authentication::credential::CredentialKind;
 use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
+use crate::types::ids::Revision;
 use crate::types::ids::{ConnectionId, PolicyId};
+use crate::types::outcome_streak::UserTag;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 /// How many users there were when they were last counted.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -29,6 +32,9 @@ pub struct UserStatistics {
     /// The served users at the last whole count of each day, oldest first, from feature level 7 on.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub trend: Vec<(Timestamp, u64)>,
+    /// From feature level 12 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub able_users: Option<AbleUsers>,
 }
 
 impl UserStatistics {
@@ -93,4 +99,15 @@ impl RealmConfig {
         };
         self.policies.iter().filter(|policy| !policy.has_allowed_scope() || had_no_users(policy)).collect()
     }
+}
+
+/// Who could reset at a count, and who has lost that since an earlier one without anybody accepting it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AbleUsers {
+    /// When the oldest listing began.
+    pub listed_at: Timestamp,
+    pub revision: Revision,
+    pub total: u64,
+    /// All of them, or those with the lowest hashes.
+    pub sample: BTreeSet<UserTag>,
 }

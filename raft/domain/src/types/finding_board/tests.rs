@@ -3,6 +3,9 @@
 use super::*;
 use crate::types::finding::Severity;
 use crate::types::health_report::MAX_REPORT_BYTES;
+use crate::types::ids::KeyedHash;
+use crate::types::outcome_streak::UserFailure;
+use crate::types::time::Timestamp;
 
 const NOW: Timestamp = Timestamp(1000);
 const CREDENTIAL: [u8; 32] = [7; 32];
@@ -12,7 +15,7 @@ fn finding(code: FindingCode) -> Finding {
 }
 
 #[test]
-fn failures_count_by_user_across_nodes_until_one_of_those_users_passes() {
+fn failures_count_by_user_across_nodes_until_one_passes() {
     let refuse = |board: &FindingBoard, user: u8| {
         let refusal = finding(FindingCode::ResetsRefused).about("CORP").with_severity(Severity::Bad);
         board.record_failure(UserFailure::new(KeyedHash([user; 32]), refusal, NOW), NOW);
@@ -25,9 +28,9 @@ fn failures_count_by_user_across_nodes_until_one_of_those_users_passes() {
     assert_eq!(refuse(&second, 3), Severity::Bad);
     assert!(second.response().redact_for_dmz().report.streaks.is_empty());
     first.receive(NodeId(2), second.response());
-    first.record_success("CORP", KeyedHash([3; 32]), NOW);
+    first.end_streak("CORP", NOW);
     second.receive(NodeId(1), first.response());
-    second.judge_streaks(NOW);
+    second.judge_streaks(NOW, |_| true);
     assert!(second.list().is_empty());
 }
 

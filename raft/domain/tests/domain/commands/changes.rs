@@ -75,6 +75,7 @@ impl Draw<'_> {
             Box::new(TaskAdvance { run, from, to, counted, emails })
         };
         one_of!(self, TaskStep:
+            AcceptLosses,
             Request,
             3 * Begin(JsonDocument(TaskPlan { number: run + 1, ..TaskPlan::default() })),
             Remind(JsonDocument(ReminderSelection {

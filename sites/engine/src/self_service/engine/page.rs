@@ -71,6 +71,9 @@ impl Engine {
                     &texts,
                 );
                 let form = self.with_timing_guard(&run_config, progress, render).await;
+                let form = form.inspect_err(|error| {
+                    super::outcome::record_failure(&self.0, &run_config, progress, error)
+                });
                 let step = PageContent::Step {
                     form: form.map_err(|error| run_config.reword_error(progress, error))?,
                     problems: rejected.clone(),

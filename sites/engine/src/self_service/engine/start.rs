@@ -1,10 +1,12 @@
 //! Starts a run for a login name or from a link.
 
 use crate::app::App;
+use crate::app::follow_ups::{FailedRequest, Requester};
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::first_password::{self, NewAccount};
 use crate::locale::{MessageKey, Texts, text};
+use crate::outcomes;
 use crate::run::{self, ProofBasis, RunProgress, RunSubject, WorkflowRevision, after_link, plan_steps};
 use crate::self_service::admission::check_start_limit;
 use crate::self_service::tasks::{RequestedTask, find_offering_policy};
@@ -60,9 +62,24 @@ pub(super) async fn begin_run(
     // Before the name is looked up, so that every name gets this refusal.
     if task.is_closed_to_all(config, location) {
         audit_not_served(app, origin, name, NotServedReason::TaskClosedOutside).await?;
-        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-inside-only")));
+        return Err(AppError::excused(MessageKey("task-inside-only")));
     }
-    let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
+    let is_reset = matches!(task, RequestedTask::Kind(WorkflowKind::ForgotPassword));
+    let resolved = resolve_user(app, &state, config, task, name, requested).await;
+    if let Err(error) = &resolved
+        && is_reset
+        && outcomes::counts(error)
+    {
+        let user =
+            requested.search_result.clone().map_or_else(|| Requester::Typed(name.clone()), Requester::Found);
+        app.follow_ups.failed.push(FailedRequest {
+            step: outcomes::LOOKUP,
+            user,
+            error: error.clone(),
+            has_proof: false,
+        });
+    }
+    let (policy, workflow, subject) = match resolved? {
         Ok(resolved) => {
             // As many round trips as the audit of an unknown name. Far from the quorum the time grid would not hide the difference.
             ports.current_state().await?;
@@ -182,6 +199,18 @@ pub(crate) async fn resolve_user<'c>(
         UserMatch::NotFound => return Ok(Err(NotServedReason::NoSuchUser)),
         UserMatch::Ambiguous => return Ok(Err(NotServedReason::Ambiguous)),
     };
+    let hash = users::subject(&app.ports, matches.user())?;
+    let could_reset = state
+        .statistics()
+        .and_then(|count| count.able_users.as_ref())
+        .is_some_and(|able| able.sample.contains(&hash.into()));
+    // A rehearsal has no typed name.
+    if could_reset
+        && matches!(task, RequestedTask::Kind(WorkflowKind::ForgotPassword))
+        && !requested.login_name.is_empty()
+    {
+        app.follow_ups.begun.push((tokio::time::Instant::now(), matches.user().clone()));
+    }
     let assessment = standing::assess(config, &matches).await?;
     let Some(ServingPolicy { policy, matched, .. }) = assessment.serving_policy()? else {
         return Ok(Err(match assessment.skip_reason() {
@@ -195,7 +224,6 @@ pub(crate) async fn resolve_user<'c>(
     if !policy.is_open(workflow, requested.visitor.location(&app.ports, config)) {
         return Ok(Err(NotServedReason::TaskClosedOutside));
     }
-    let hash = users::subject(&app.ports, matches.user())?;
     let is_ordinary = !assessment.standing.is_privileged();
     let basis =
         Some(ProofBasis { is_ordinary, ..ProofBasis::new(state.revocation(hash).mark, &matched.record) });
