@@ -53,6 +53,6 @@ impl<T> Queue<T> {
 #[derive(Clone, Default)]
 pub(crate) struct FollowUps {
     pub(crate) failed: Queue<FailedRequest>,
-    /// Resets of users who could reset at the last count, until they pass a proof.
+    /// Resets of users who could reset at the last count, until they succeed.
     pub(crate) begun: Queue<(Instant, UserRef)>,
 }

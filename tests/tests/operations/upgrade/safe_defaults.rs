@@ -24,6 +24,7 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
     for arguments in [
         vec!["user", "import-contacts", contacts.to_str().unwrap()],
         words("token create --api --name hr --scope contacts"),
+        words("realm task run statistics --accept-losses"),
         vec!["config", "set", &vouching, "true"],
     ] {
         let refusal = site.refusal(&site.new, new, &arguments).await;

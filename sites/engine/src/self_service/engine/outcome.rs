@@ -91,7 +91,6 @@ fn record_success(
             .filter(|(index, _)| !updated.skipped.contains(index))
             .map(|(_, step)| activity::label(step));
         passed.chain([LOOKUP]).for_each(|step| outcomes::record_success(&app.ports, step));
-        app.follow_ups.begun.lock().retain(|(_, other)| other.guid != user.guid);
     }
     if progress.outcome.is_none() && updated.outcome == Some(RunOutcome::Done) {
         let successes = site_url(app, visitor)
@@ -101,6 +100,7 @@ fn record_success(
         successes.for_each(|success| board.record_success(success));
         if is_reset {
             outcomes::record_success(&app.ports, FindingBoard::ANY_STEP);
+            app.follow_ups.begun.lock().retain(|(_, other)| other.guid != user.guid);
         }
     }
 }

@@ -18,8 +18,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 const BOARD_SOURCE: &str = "losses";
-/// Most users have passed a proof by then, and need no second look.
-const PROOF_TIME: Duration = Duration::from_secs(30);
+/// Many users have finished by then, and need no second look.
+const RESET_TIME: Duration = Duration::from_secs(60);
 const LISTING_INTERVAL: Duration = Duration::from_secs(30);
 const RESTED_LISTING: Freshness = Freshness::Resting(40);
 
@@ -58,7 +58,7 @@ impl LossWatcher {
 
     async fn judge(&mut self, config: &RealmConfig, able: &AbleUsers) -> Result<(), AppError> {
         let ports = &self.app.ports;
-        let begun = self.app.follow_ups.begun.lock().pop_front_if(|(at, _)| at.elapsed() >= PROOF_TIME);
+        let begun = self.app.follow_ups.begun.lock().pop_front_if(|(at, _)| at.elapsed() >= RESET_TIME);
         if let Some((_, user)) = begun
             && !self.losses.contains_key(&users::subject(ports, &user)?.into())
             && !self.can_reset(config, &user).await?
