@@ -11,6 +11,7 @@ mod session_check;
 
 use crate::attempt::Claimant;
 use crate::methods::suspension::METHOD_SUSPENDED;
+use crate::users::closed_account::check_readable;
 use crate::users::roles::GroupMember;
 use crate::users::standing::claims;
 use crate::visitor::Visitor;
@@ -71,6 +72,10 @@ pub async fn authorize(
     if let Some(groups) = &claimed_groups {
         // First of all: a user who is refused here, or still lacks a second factor, needs the protection too.
         claims::remember(ports, config, &matches, groups).await?;
+    }
+    // With a password, the directory itself has refused a disabled account.
+    if !matches!(method, SignInMethod::Password | SignInMethod::Emergency) {
+        matches.iter().try_for_each(|matched| check_readable(ports, &matched.record))?;
     }
     let hashes = claimed_groups.as_deref().map(|groups| GroupHash::for_groups(ports, groups)).transpose()?;
     let at = ports.now();

@@ -111,6 +111,14 @@ async fn claimed_groups_replace_those_of_the_directory_while_the_settings_name_t
 }
 
 #[tokio::test]
+async fn an_account_that_may_be_disabled_gets_no_single_sign_on() {
+    let world = federated();
+    world.directory.edit("alice", |user| user.record.status.is_hidden = true);
+    let refused = claiming(&world, Site::Admin, "alice", &["PQ Admins"]).await;
+    assert_eq!(refused.err().unwrap().code, ErrorCode::DirectoryRefused);
+}
+
+#[tokio::test]
 async fn claimed_groups_decide_whom_an_operator_helps_and_the_directory_can_still_deny() {
     let world = federated();
     let mut policy = policy();
