@@ -254,8 +254,10 @@ tables! {
             cell!(KnownObject), [], Keep;
         typed_names: TypedNames(user: KeyedHash) => TypedNames,
             cell!(TypedNames), [When(|typed, at| at >= typed.until)], Keep;
+        /// A restore corrects the times that a fast clock has written.
         recent_events: RecentEvents(user: Option<KeyedHash>, kind: recent_events::EventKind) => recent_events::RecentEvents,
-            cell!(RecentEvents), [When(|events, at| at >= events.until)], Keep;
+            cell!(RecentEvents), [When(|events, at| at >= events.until)],
+            KeepIf(|events, restored| events.latest.iter().all(|event| event.at <= restored.totals.latest));
         contact_objections: ContactObjection(user: KeyedHash) => contact::ContactObjection,
             cell!(ContactObjection), [When(contact::ContactObjection::is_expired), WithUser(|user| *user)], Keep;
         vouchers: Voucher(voucher: KeyedHash) => vouching::VoucherRecord,
