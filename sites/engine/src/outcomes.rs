@@ -92,7 +92,7 @@ pub(crate) fn record_message(
         .record_failure(UserFailure::new(user, finding.about(subject), ports.now()), ports.now());
 }
 
-/// A refused password counts only from the end of its task, and not at all without one.
+/// A refused password counts only from its second refusal or the end of its task, and not at all without one.
 pub(crate) fn record_refused_reset(
     ports: &Ports,
     alias: &str,

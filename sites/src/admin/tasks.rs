@@ -85,6 +85,9 @@ pub(super) async fn list_tasks(
         Some("reminders") => {
             PageNotice::Success("The emails are being sent. Reload this page to see the result.".to_owned())
         }
+        Some("losses") => {
+            PageNotice::Success("The loss is accepted. The users are being counted again.".to_owned())
+        }
         Some(_) => PageNotice::Success(
             "The task starts within a minute or two. If it is already running, it starts after that run."
                 .to_owned(),
@@ -99,14 +102,9 @@ pub(super) async fn list_tasks(
     } else {
         LeaverList::default()
     };
-    let losses = context
-        .app
-        .ports
-        .consensus
-        .board()
-        .list()
-        .into_iter()
-        .find(|finding| finding.code == FindingCode::UsersLost);
+    let losses = context.app.ports.consensus.board().list().into_iter().find(|finding| {
+        finding.code == FindingCode::UsersLost && query.requested.as_deref() != Some("losses")
+    });
     render(&TasksPage { page, menu_path: PAGE_PATH, notice, overview, sends_email, leavers, losses })
 }
 
@@ -120,9 +118,9 @@ pub(super) async fn submit_run(
     let (ports, actor) = (&context.app.ports, context.staff.actor());
     if form.text("accept_losses").is_some() {
         daily_tasks::accept_losses(ports, &actor, task).await?;
-    } else {
-        daily_tasks::request_run(ports, &actor, task, domain).await?;
+        return Ok(Redirect::to(&format!("{PAGE_PATH}?asked=losses")).into_response());
     }
+    daily_tasks::request_run(ports, &actor, task, domain).await?;
     Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
 }
 

@@ -9,7 +9,7 @@ const COMMAND_WORDS: &str = "accept-rollback access agent-settings backup breach
     connection create delegate directory doctor export factor finalise import-profiles join key keygen leavers link mail \
     methods migrate-profiles mirror move node offline passcode password policy queue realm rebuild recover rejoin remove renew \
     replace restore resume retire retry revisions revoke rollback rotate rotate-ca run safeguards schedule set set-account \
-    set-peers set-role set-secret set-standby set-zone status switch task test token unregister upgrade user verify workflow";
+    set-peers set-role set-secret set-standby set-zone statistics status switch task test token unregister upgrade user verify workflow";
 const OPTIONS_WITH_LOWERCASE_VALUE: [&str; 3] = ["--domain", "--dir", "--role"];
 
 /// A text whose commands are set as code.

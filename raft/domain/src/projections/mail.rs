@@ -38,7 +38,8 @@ pub fn outbox_finding(state: &RealmState, board: &FindingBoard) -> Option<Findin
 }
 
 fn waiting_finding(board: &FindingBoard, error: EmailDeliveryError) -> Finding {
-    let remedy = "See them with passquorum mail queue. Once the server works, passquorum mail retry sends one at once.";
+    let remedy =
+        "Repair the mail server. The leader keeps trying, and passquorum mail queue shows the emails.";
     let finding =
         Finding::new(FindingCode::MailFailing, format!("Emails are waiting: {error}."), remedy).about(OUTBOX);
     finding.with_effect(Effect::StopsEmailCodes).with_diagnostic(&board.diagnostic(&error.to_string()))

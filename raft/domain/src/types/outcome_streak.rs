@@ -100,7 +100,8 @@ impl OutcomeStreak {
         }
         (self.finding, self.lacks_right, self.reproduced) =
             (finding, lacks_right, reproduced_on.map(|node| (node, user)));
-        let from = self.in_a_row.get(&user).filter(|from| **from <= now).copied();
+        // Whoever fails twice has not overcome it.
+        let from = self.in_a_row.get(&user).map(|from| now.min(*from));
         if self.in_a_row.len() >= MAX_USERS {
             self.in_a_row.pop_first();
         }
@@ -131,7 +132,11 @@ impl OutcomeStreak {
         }
         let what = format!("{} This has happened to several users in a row.", finding.what);
         if !self.is_stale(now) {
-            return Some(Finding { what, ..finding });
+            return Some(Finding {
+                what,
+                remedy: format!("{} The next success ends this.", finding.remedy),
+                ..finding
+            });
         }
         let effect = Some(finding.effect()).filter(|effect| *effect != Effect::None)?;
         let what = format!("{what} Nobody has tried for an hour.");
@@ -180,6 +185,8 @@ mod tests {
             ("?1 ?2 ?3 =4", None),
             ("?1 ?2 ?3 +3 =5", None),
             ("?1 ?2 ?3 =5 ?1", stops.clone()),
+            ("?1 ?2 ?3 ?1 ?2", None),
+            ("?1 ?2 ?3 ?1 ?2 ?3", stops.clone()),
             ("?1 ?2 ?3 !1 !2 !3", stops),
         ] {
             assert_eq!(effect_after(events), expected, "{events}");

@@ -17,10 +17,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Enough to tell a tenth from a twelfth.
 const MAX_SAMPLE: usize = 2_000;
 const MIN_USERS: usize = 3;
+const NAMED_USERS: usize = 5;
 pub(crate) const ANY_LISTING: Freshness = Freshness::YoungerThan(Span::days(2));
 
-/// Those of the sample, each with the cause.
-pub(crate) type Losses = BTreeMap<UserTag, &'static str>;
+/// Those of the sample, each with the cause and the logon name.
+pub(crate) type Losses = BTreeMap<UserTag, (&'static str, String)>;
 
 /// None if the user can reset.
 fn find_obstacle(user: &SurveyedUser<'_>) -> Option<&'static str> {
@@ -50,8 +51,11 @@ async fn find_unable(ports: &Ports, survey: &UserSurvey<'_>, able: &AbleUsers) -
             || state
                 .live_events(Some(user.subject), EventKind::MethodRemoved, now)
                 .any(|removal| removal.at >= able.listed_at);
-        unable
-            .extend(find_obstacle(&user).filter(|_| !is_explained).map(|cause| (user.subject.into(), cause)));
+        unable.extend(
+            find_obstacle(&user)
+                .filter(|_| !is_explained)
+                .map(|cause| (user.subject.into(), (cause, user.logon_name()))),
+        );
     };
     survey.for_each(ports, add).await?;
     Ok(unable)
@@ -87,7 +91,7 @@ fn estimate(losses: &Losses, able: &AbleUsers) -> u64 {
 
 pub(crate) fn describe(losses: &Losses, able: &AbleUsers) -> Option<Finding> {
     let mut causes = BTreeMap::<_, usize>::new();
-    losses.values().for_each(|cause| *causes.entry(*cause).or_default() += 1);
+    losses.values().for_each(|(cause, _)| *causes.entry(*cause).or_default() += 1);
     let (cause, count) = causes.into_iter().max_by_key(|(_, count)| *count)?;
     let about = if able.total > able.sample.len() as u64 { "About " } else { "" };
     let share = if count < losses.len() { ", mostly because" } else { ", because" };
@@ -96,8 +100,12 @@ pub(crate) fn describe(losses: &Losses, able: &AbleUsers) -> Option<Finding> {
         estimate(losses, able),
         able.total
     );
-    let remedy = "Undo the change in the directory; the report Users and their policies shows each user. If it is meant, accept it on the page Daily tasks, or run: passquorum realm task run statistics --accept-losses";
-    Some(Finding::new(FindingCode::UsersLost, what, remedy).with_effect(Effect::StopsSome))
+    let remedy = "Undo the change in the directory. If it is meant, accept it: passquorum realm task run statistics --accept-losses";
+    let names = Vec::from_iter(
+        losses.values().filter(|(other, _)| *other == cause).take(NAMED_USERS).map(|(_, name)| name.as_str()),
+    );
+    let finding = Finding::new(FindingCode::UsersLost, what, remedy).with_effect(Effect::StopsSome);
+    Some(finding.with_diagnostic(&format!("among them {}", names.join(", "))))
 }
 
 /// For the daily count, which does not make a loss normal.

@@ -6,7 +6,7 @@ use crate::ports::Ports;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::finding::{Effect, Finding, FindingCode};
+use passquorum_domain::types::finding::{Finding, FindingCode};
 use passquorum_domain::types::time::Span;
 
 /// A workflow may enable a disabled account, but none moves its end.
@@ -38,8 +38,11 @@ pub(crate) fn check_readable(ports: &Ports, account: &UserRecord) -> Result<(), 
     let finding = Finding::new(
         FindingCode::HiddenFlags,
         what,
-        "Grant it the right to read both, or the property set Account restrictions.",
+        "Grant it the right to read both, or the property set Account restrictions. The next task of a user there ends this.",
     );
-    board.raise_for(finding.about(ou).with_effect(Effect::StopsSome), Span::hours(1));
+    board.raise_for(
+        finding.about(ou).with_diagnostic(&format!("the user {}", account.account)),
+        Span::hours(1),
+    );
     Err(error)
 }

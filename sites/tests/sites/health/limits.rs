@@ -6,13 +6,14 @@ use super::{GREEN, PARTIAL, PAUSE, RED, USERS, visit};
 use crate::browser::{Browser, STEP, start};
 
 use crate::fakes::{FakeUser, World};
+use crate::staff::administrator;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::projections::findings::{self, FindingCode};
-use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::way_in::{SiteFailure, SiteRecords};
-use passquorum_sites_engine::daily_tasks::accept_losses;
+
 use std::time::Duration;
 use tokio::time::sleep;
 
@@ -108,7 +109,11 @@ async fn lost_users_count_until_they_return_or_are_accepted() {
             "{verdict:?}"
         );
     }
-    accept_losses(&world.ports(), &Actor::Realm, "statistics").await.unwrap();
+    let mut browser = administrator(world).await;
+    browser.node = realm.site.clone();
+    assert!(browser.get("/admin/tasks").await.html.contains("EXAMPLE\\user5"));
+    let page = browser.post("/admin/tasks/run", &[("task", "statistics"), ("accept_losses", "on")]).await;
+    assert!(page.html.contains("The loss is accepted") && !page.html.contains("accept_losses"));
     realm.run_daily_tasks().await;
     sleep(PAUSE).await;
     assert_eq!(summary(&realm), GREEN);

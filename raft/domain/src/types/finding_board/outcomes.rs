@@ -13,6 +13,9 @@ const SUCCESS_LIFE: Span = Span::minutes(15);
 /// Rehearsals try only a few users, so a success this recent outranks even a later failure of theirs.
 const SAMPLE_DOUBT: Span = Span::minutes(2);
 
+/// A probe has failed for at least this long when its finding is listed.
+const PROBE_LEAD: Span = Span::seconds(15);
+
 impl FindingBoard {
     /// The subject of the streak of users whose resets fail, each perhaps at another step. Only a whole reset ends it.
     pub const ANY_STEP: &str = "resets";
@@ -111,8 +114,11 @@ impl FindingBoard {
         let age = of_peers.chain(state.successes.get(success).copied()).min();
         let listed =
             state.finding_ages.get(&(finding.key(), finding.what.clone())).copied().unwrap_or(Span(0));
-        let lead =
-            if finding.code == FindingCode::RehearsalFailed { listed.max(SAMPLE_DOUBT) } else { listed };
+        let lead = match finding.code {
+            FindingCode::RehearsalFailed => listed.max(SAMPLE_DOUBT),
+            FindingCode::BalancerLost => Span(listed.0.saturating_add(PROBE_LEAD.0)),
+            _ => listed,
+        };
         age.is_some_and(|age| age < lead)
     }
 }
