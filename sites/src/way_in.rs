@@ -9,7 +9,8 @@ use futures::future::join_all;
 use http::{Method, Request, Response, StatusCode, header};
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::address::SiteUrl;
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::health_report::UserSuccess;
+use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::csrf;
@@ -24,6 +25,7 @@ const BOARD_SOURCE: &str = "site_probe";
 const MIN_FAILURES: u8 = 3;
 /// A layer 4 balancer loses the connections that it sends back to their own node.
 const TRIES_AFTER_TIMEOUT: usize = 3;
+const MAX_RESTART_TIME: Span = Span::minutes(5);
 const MAX_QUOTED_BYTES: usize = 4096;
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -50,6 +52,9 @@ struct SiteRecord {
     /// A pass from before the start must not outweigh the failures of other nodes.
     #[serde(skip)]
     has_passed: bool,
+    /// When users last outranked the failures. The board forgets that at a restart.
+    #[serde(default)]
+    outranked_at: Option<Timestamp>,
 }
 
 /// By URL: those to which this node has connected.
@@ -88,6 +93,24 @@ impl SiteRecords {
             }
         }
         self.publish(ports);
+        for (url, record) in &mut self.0 {
+            let is_outranked = |failure| {
+                board.is_outranked(&finding(ports, url, failure), &UserSuccess::TaskAt(url.clone()))
+            };
+            record.outranked_at = (record.failures == MIN_FAILURES
+                && record.last.as_ref().is_some_and(is_outranked))
+            .then(|| ports.now());
+        }
+    }
+
+    /// After a start, with the saved records.
+    pub fn resume(&self, ports: &Ports) {
+        for (url, record) in &self.0 {
+            if record.outranked_at.is_some_and(|at| ports.now().since(at) < MAX_RESTART_TIME) {
+                ports.consensus.board().record_success(UserSuccess::TaskAt(url.clone()));
+            }
+        }
+        self.publish(ports);
     }
 
     fn record(&mut self, url: &str, failure: Option<SiteFailure>) {
@@ -104,7 +127,7 @@ impl SiteRecords {
         }
     }
 
-    pub fn publish(&self, ports: &Ports) {
+    fn publish(&self, ports: &Ports) {
         let board = ports.consensus.board();
         let works = |record: &SiteRecord| record.failures < MIN_FAILURES;
         let known = self.0.iter().filter(|(_, record)| record.has_passed || !works(record));
@@ -177,7 +200,7 @@ fn finding(ports: &Ports, url: &str, failure: &SiteFailure) -> Finding {
         Finding::new(
             FindingCode::BalancerLost,
             what,
-            "Check that the load balancer, proxy or node at that address runs, reaches the nodes' site port, and passes pages, forms and cookies below /self-service/. If users have another address now: passquorum node set-url",
+            "Check that the load balancer, proxy or node at that address runs, reaches the nodes' site port, and passes pages, forms and cookies below /self-service/, also those of the nodes to /self-service/start/probe. If users have another address now: passquorum node set-url",
         )
     };
     let unreached = || lost(format!("No node reaches the sites at {url} any more."));

@@ -35,7 +35,7 @@ pub(crate) async fn run(ports: Ports, data: DataDir) {
     let board = ports.consensus.board();
     let mut saved = SavedValue::<SiteRecords>::load(&data, "site-urls.json");
     let mut records = saved.get();
-    records.publish(&ports);
+    records.resume(&ports);
     let mut ticks = interval(INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {

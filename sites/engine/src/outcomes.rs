@@ -45,8 +45,11 @@ pub(crate) fn counts(error: &AppError) -> bool {
 }
 
 pub(crate) fn step_finding(ports: &Ports, step: &str, error: &AppError) -> Finding {
-    let what =
-        format!("On node {}, the step “{step}” failed with {}.", ports.consensus.node_id(), error.code);
+    let what = format!(
+        "On node {}, a reset failed at the step “{step}” with {}.",
+        ports.consensus.node_id(),
+        error.code
+    );
     let remedy = if error.http_status() >= 500 {
         error.code.remedy()
     } else {
@@ -119,7 +122,11 @@ pub(crate) fn record_refused_reset(
     };
     let code = error.ad_code.map(|code| format!(" (code {code:#X})")).unwrap_or_default();
     let message = format!("The latest reset in {alias} failed: {}.", error.explanation());
-    let remedy = format!("Run passquorum directory check --domain {alias}. {advice}");
+    let remedy = if error.reason.is_password_rejected() {
+        advice.to_owned()
+    } else {
+        format!("Run passquorum directory check --domain {alias}. {advice}")
+    };
     let finding = Finding::new(FindingCode::ResetsRefused, message, remedy)
         .about(alias)
         .with_severity(Severity::Bad)

@@ -78,7 +78,7 @@ async fn run_case(seed: u64) -> Result<(), String> {
 
 /// Each case has a runtime of its own, whose end stops its background work.
 fn run_cases(parity: u64) {
-    let seeds = Vec::from_iter((0..size(10, 120) as u64).map(|number| 2 * number + parity));
+    let seeds = Vec::from_iter((0..size(10, 300) as u64).map(|number| 2 * number + parity));
     let run = |seed: &u64| {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().start_paused(true).build();
         runtime.unwrap().block_on(Box::pin(run_case(*seed))).err()

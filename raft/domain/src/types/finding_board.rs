@@ -116,6 +116,11 @@ impl FindingBoard {
         self.lock().events.remove(&(code, None, subject.to_owned()));
     }
 
+    /// Ends this event, unless another has taken its place.
+    pub fn withdraw(&self, finding: &Finding) {
+        self.lock().events.retain(|_, event| event.finding != *finding);
+    }
+
     /// For events: the finding ends after `life`, unless it is raised again.
     pub fn raise_for(&self, finding: Finding, life: Span) {
         let mut state = self.lock();

@@ -87,7 +87,8 @@ impl<'p> ResetFacts<'p> {
         let (may_change_password, missing) = try_join(directory.may_change_password(user), rights).await?;
         let options = reset_options(rules.config, rules.policy).unwrap_or_default();
         let options = ResetOptions { unlock: options.unlock && record.status.locked, ..options };
-        let is_delegated = missing.values().all(|missing| options.first_used(missing).is_none());
+        let is_delegated =
+            !record.status.is_hidden && missing.values().all(|missing| options.first_used(missing).is_none());
         let private = PrivateAddress::find(ports, subject, stored);
         let is_address_second_method = match &private {
             Some(private) if rules.config.takes_private_address(rules.policy) => {

@@ -95,9 +95,11 @@ impl Rehearser {
             }
             let (policies, connections) = (self.due_policies(config, has_budget), self.due_rights(config));
             if !policies.is_empty() || !connections.is_empty() {
+                let listed_at = self.listed_at;
                 let sample = self.take_sample(config).await;
+                let is_relisted = listed_at.is_none() || listed_at != self.listed_at;
                 for connection in connections {
-                    self.check_rights(config, connection, sample.as_ref().ok()).await;
+                    self.check_rights(config, connection, sample.as_ref().ok(), is_relisted).await;
                 }
                 for policy in policies {
                     self.rehearse(config, policy, &sample).await;
@@ -194,12 +196,23 @@ impl Rehearser {
     }
 
     /// After an error the last result stays.
-    async fn check_rights(&mut self, config: &RealmConfig, id: ConnectionId, sample: Option<&UserSample>) {
+    async fn check_rights(
+        &mut self,
+        config: &RealmConfig,
+        id: ConnectionId,
+        sample: Option<&UserSample>,
+        is_relisted: bool,
+    ) {
         let ports = &self.app.ports;
         let record = self.rights.entry(id).or_default();
         record.due_at = Some(Instant::now() + LIST_RETRY_DELAY);
         let Some((connection, sample)) = config.connection(id).zip(sample) else { return };
         let Ok(result) = rights::check(ports, config, connection, sample).await else { return };
+        // The users may have moved, and then the finding would blame their former OU.
+        if result.finding.is_some() && record.finding.is_none() && !is_relisted {
+            (record.due_at, self.listed_at) = (None, None);
+            return;
+        }
         let interval = if result.finding.is_some() { FAILING_INTERVAL } else { RIGHTS_INTERVAL };
         let pause = RIGHTS_PAUSE_PER_USER.saturating_mul(result.users_read.try_into().unwrap_or(u32::MAX));
         record.due_at = Some(Instant::now() + interval.max(pause));

@@ -24,25 +24,19 @@ pub(crate) fn closed_account_error(status: AccountStatus) -> AppError {
     AppError::excused(key)
 }
 
-/// A failure is a finding for an hour, or until another account of that OU can be read.
+/// A failure is a finding for an hour, or until the account that it names can be read.
 pub(crate) fn check_readable(ports: &Ports, account: &UserRecord) -> Result<(), AppError> {
-    let (board, ou) =
-        (ports.consensus.board(), account.dn.parent().map(|ou| ou.to_string()).unwrap_or_default());
-    if !account.status.is_hidden {
-        board.clear_event(FindingCode::HiddenFlags, &ou);
-        return Ok(());
-    }
+    let ou = account.dn.parent().map(|ou| ou.to_string()).unwrap_or_default();
     let what =
         format!("The service account may not read userAccountControl or accountExpires of users in {ou}.");
-    let error = AppError::new(ErrorCode::DirectoryRefused).with_cause(&what);
-    let finding = Finding::new(
-        FindingCode::HiddenFlags,
-        what,
-        "Grant it the right to read both, or the property set Account restrictions. The next task of a user there ends this.",
-    );
-    board.raise_for(
-        finding.about(ou).with_diagnostic(&format!("the user {}", account.account)),
-        Span::hours(1),
-    );
-    Err(error)
+    let remedy = "Grant it the right to read both, or the property set Account restrictions. Then this user's next task ends the finding.";
+    let finding = Finding::new(FindingCode::HiddenFlags, &what, remedy)
+        .about(ou)
+        .with_diagnostic(&format!("the user {}", account.account));
+    if account.status.is_hidden {
+        ports.consensus.board().raise_for(finding, Span::hours(1));
+        return Err(AppError::new(ErrorCode::DirectoryRefused).with_cause(&what));
+    }
+    ports.consensus.board().withdraw(&finding);
+    Ok(())
 }

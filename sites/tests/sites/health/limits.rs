@@ -8,6 +8,7 @@ use crate::browser::{Browser, STEP, start};
 use crate::fakes::{FakeUser, World};
 use crate::staff::administrator;
 use passquorum_domain::config::ConfigChange;
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::projections::findings::{self, FindingCode};
 use passquorum_domain::state::audit::AuditEvent;
@@ -118,6 +119,34 @@ async fn lost_users_count_until_they_return_or_are_accepted() {
     sleep(PAUSE).await;
     assert_eq!(summary(&realm), GREEN);
     assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::LossesAccepted));
+}
+
+#[tokio::test(start_paused = true)]
+async fn users_outrank_a_blocked_probe_across_a_restart_but_not_for_ever() {
+    let mut realm = Realm::start(&[Proof::Questions], 1).await;
+    let selector = Selector::Kinds(vec!["not of a browser"]);
+    realm.break_with(&Fault::Relay { link: Link::SiteUrl, selector, harm: Harm::Site(Duration::ZERO, 403) });
+    sleep(PAUSE).await;
+    assert_eq!(summary(&realm), RED);
+    assert_eq!(visit(&realm, 0).await, (Outcome::Passed, GREEN));
+    realm.restart().await;
+    assert_eq!(summary(&realm), GREEN);
+    sleep(Duration::from_mins(15)).await;
+    assert_eq!(summary(&realm), RED);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_missing_right_is_not_blamed_on_the_ou_that_users_have_left() {
+    let realm = Realm::start(&[Proof::Questions], 1).await;
+    for user in (0..4).map(name) {
+        realm.world.directory.edit(&user, |user| {
+            user.record.dn =
+                DistinguishedName::parse(&user.record.dn.as_str().replace("Sales", "Outside")).unwrap();
+            user.is_read_only = true;
+        });
+    }
+    sleep(3 * PAUSE).await;
+    assert!(realm.verdict().evidence.contains("OU=Outside"), "{:?}", realm.verdict());
 }
 
 #[tokio::test(start_paused = true)]

@@ -227,6 +227,7 @@ impl Realm {
         let board = self.world.ports().consensus.board();
         board.set_ready(true);
         board.set_reach(CONNECTION, Some(true));
+        self.site_records.lock().await.resume(&self.world.ports());
         let sites = self.world.sites("n1", 512);
         let relay = Arc::clone(&self.relays[Link::SiteUrl as usize]);
         self.site = sites.router().layer(from_fn_with_state(relay, relay_request));
