@@ -206,7 +206,12 @@ impl From<HashError> for AppError {
 impl From<DirectoryError> for AppError {
     fn from(error: DirectoryError) -> Self {
         let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
+        // Whatever its code, the refusal of a read is not about the user's password or account.
+        let is_read = ["find ", "read ", "list ", "look ", "search "]
+            .iter()
+            .any(|verb| error.operation.starts_with(verb));
         let error_code = match error.reason {
+            reason if is_read && reason.is_password_rejected() => ErrorCode::DirectoryRefused,
             // It is a user that was not found, not a page.
             DirectoryErrorKind::NotFound => ErrorCode::DirectoryRefused,
             reason => reason.code(),
@@ -224,7 +229,8 @@ impl From<DirectoryError> for AppError {
         // The check of rights follows a denied reset, and sees the repair.
         let is_denied_reset =
             error.reason == DirectoryErrorKind::AccessDenied && error.operation == "reset password";
-        let is_excused = is_permanent || is_denied_reset || error.reason == DirectoryErrorKind::AccountLocked;
+        let is_excused = !is_read
+            && (is_permanent || is_denied_reset || error.reason == DirectoryErrorKind::AccountLocked);
         Self { message, is_permanent, is_excused, ..Self::new(error_code) }
             .with_cause(format!("{error}{code}"))
     }

@@ -17,6 +17,7 @@ use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
@@ -59,7 +60,8 @@ pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), App
     if owner.may_change {
         return Ok(());
     }
-    Err(AppError::excused(MessageKey("password-is-managed")))
+    // No listing shows this, so only these failures tell of users who have lost their reset by it.
+    Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("password-is-managed")))
 }
 
 /// Whether the rules may differ between the users of one management policy.
