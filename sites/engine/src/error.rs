@@ -211,7 +211,12 @@ impl From<DirectoryError> for AppError {
             .iter()
             .any(|verb| error.operation.starts_with(verb));
         let error_code = match error.reason {
-            reason if is_read && reason.is_password_rejected() => ErrorCode::DirectoryRefused,
+            reason
+                if is_read
+                    && matches!(reason.code(), ErrorCode::PasswordPolicy | ErrorCode::WrongCredentials) =>
+            {
+                ErrorCode::DirectoryRefused
+            }
             // It is a user that was not found, not a page.
             DirectoryErrorKind::NotFound => ErrorCode::DirectoryRefused,
             reason => reason.code(),

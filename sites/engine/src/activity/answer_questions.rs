@@ -7,6 +7,7 @@ use crate::attempt::failure;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
+use crate::outcomes;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::profiles::question_pool::{QuestionPool, asks_category};
 use crate::run::{RunContext, StepResult, count_attempt, task_changed_error};
@@ -18,12 +19,14 @@ use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::policy::qa::{AnswerHash, HashCost, HashError, QaPolicy, QaProfile};
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::policy::workflow::{QuestionAuthentication, QuestionCategory, QuestionSelection};
 use passquorum_domain::ports::{DirectoryError, RetrySafety};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
+use passquorum_domain::types::outcome_streak::UserFailure;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
@@ -74,7 +77,17 @@ impl ActivityHandler for QuestionAuthentication {
             answers.iter().map(SecurityAnswer::expose),
         )
         .await?;
-        let stored = load_profile(context).await?;
+        let (stored, refusal) = read_profile(context).await?;
+        // The visitor learns nothing of it, and their input cannot have caused it.
+        if let Some(refusal) = refusal.filter(|_| context.progress.kind == WorkflowKind::ForgotPassword) {
+            let step = context.activity().map_or(self.label(), super::label);
+            let finding = outcomes::step_finding(&app.ports, step, &refusal);
+            let now = app.ports.now();
+            app.ports
+                .consensus
+                .board()
+                .record_failed_step(UserFailure::new(context.subject(), finding, now), now);
+        }
         if matches!(stored, StoredProfile::Rewritten(_)) {
             audit_rewritten_profile(context).await;
         }
@@ -248,13 +261,21 @@ fn draw_questions(
 /// Reads the user's profile, if there is a user. A foreign or unreadable value counts as no profile: an error would
 /// reveal that the user exists.
 pub(super) async fn load_profile(context: &RunContext<'_>) -> Result<StoredProfile, AppError> {
-    let Some(user) = context.user() else { return Ok(StoredProfile::Empty) };
+    Ok(read_profile(context).await?.0)
+}
+
+/// Also returns the directory's refusal that the result hides.
+async fn read_profile(context: &RunContext<'_>) -> Result<(StoredProfile, Option<AppError>), AppError> {
+    let Some(user) = context.user() else { return Ok((StoredProfile::Empty, None)) };
     let directory = context.open_directory(user).await?;
     match directory.read_profile(user).await {
-        Ok(value) => Ok(profile_store::open(&context.app.ports, user, &value)),
+        Ok(value) => Ok((profile_store::open(&context.app.ports, user, &value), None)),
         Err(error) if means_no_profile(&error) => {
             tracing::warn!(subject = %context.subject(), %error, "cannot read a user's profile");
-            Ok(StoredProfile::Foreign)
+            Ok((
+                StoredProfile::Foreign,
+                (error.reason.code() == ErrorCode::DirectoryRefused).then(|| error.into()),
+            ))
         }
         Err(error) => Err(error.into()),
     }

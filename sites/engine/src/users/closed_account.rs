@@ -28,8 +28,8 @@ pub(crate) fn closed_account_error(status: AccountStatus) -> AppError {
 pub(crate) fn check_readable(ports: &Ports, account: &UserRecord) -> Result<(), AppError> {
     let ou = account.dn.parent().map(|ou| ou.to_string()).unwrap_or_default();
     let what =
-        format!("The service account may not read userAccountControl or accountExpires of users in {ou}.");
-    let remedy = "Grant it the right to read both, or the property set Account restrictions. Then this user's next task ends the finding.";
+        format!("The service account may not read userAccountControl or accountExpires of a user in {ou}.");
+    let remedy = "Grant it the right to read both, or remove the entry that denies it. Then this user's next task ends the finding.";
     let finding = Finding::new(FindingCode::HiddenFlags, &what, remedy)
         .about(ou)
         .with_diagnostic(&format!("the user {}", account.account));

@@ -338,7 +338,7 @@ impl Realm {
         if self.world.directory.user(&name(user)).password == password {
             return Outcome::Passed;
         }
-        browser.get("/self-service?cancel").await;
+        browser.get("/self-service/?cancel").await;
         if passed == 0 { Outcome::FailedBeforeProof } else { Outcome::Failed }
     }
 }
