@@ -10,7 +10,7 @@ use http::{Method, Request, Response, StatusCode, header};
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::health_report::UserSuccess;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::csrf;
@@ -25,7 +25,6 @@ const BOARD_SOURCE: &str = "site_probe";
 const MIN_FAILURES: u8 = 3;
 /// A layer 4 balancer loses the connections that it sends back to their own node.
 const TRIES_AFTER_TIMEOUT: usize = 3;
-const MAX_RESTART_TIME: Span = Span::minutes(5);
 const MAX_QUOTED_BYTES: usize = 4096;
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -52,7 +51,7 @@ struct SiteRecord {
     /// A pass from before the start must not outweigh the failures of other nodes.
     #[serde(skip)]
     has_passed: bool,
-    /// When users last outranked the failures. The board forgets that at a restart.
+    /// When a user last finished a task despite the failures. The board forgets that at a restart.
     #[serde(default)]
     outranked_at: Option<Timestamp>,
 }
@@ -94,23 +93,27 @@ impl SiteRecords {
         }
         self.publish(ports);
         for (url, record) in &mut self.0 {
-            let is_outranked = |failure| {
-                board.is_outranked(&finding(ports, url, failure), &UserSuccess::TaskAt(url.clone()))
-            };
-            record.outranked_at = (record.failures == MIN_FAILURES
-                && record.last.as_ref().is_some_and(is_outranked))
-            .then(|| ports.now());
+            let failure = record.last.as_ref().filter(|_| record.failures == MIN_FAILURES);
+            let age = failure.and_then(|failure| {
+                board.outranking_age(&finding(ports, url, failure), &UserSuccess::TaskAt(url.clone()))
+            });
+            record.outranked_at = age.map(|age| ports.now().minus(age));
         }
     }
 
     /// After a start, with the saved records.
     pub fn resume(&self, ports: &Ports) {
+        self.publish(ports);
         for (url, record) in &self.0 {
-            if record.outranked_at.is_some_and(|at| ports.now().since(at) < MAX_RESTART_TIME) {
-                ports.consensus.board().record_success(UserSuccess::TaskAt(url.clone()));
+            if let Some((failure, at)) = record.last.as_ref().zip(record.outranked_at) {
+                let success = UserSuccess::TaskAt(url.clone());
+                ports.consensus.board().restore_success(
+                    &finding(ports, url, failure),
+                    success,
+                    ports.now().since(at),
+                );
             }
         }
-        self.publish(ports);
     }
 
     fn record(&mut self, url: &str, failure: Option<SiteFailure>) {

@@ -85,9 +85,7 @@ pub(super) async fn list_tasks(
         Some("reminders") => {
             PageNotice::Success("The emails are being sent. Reload this page to see the result.".to_owned())
         }
-        Some("losses") => {
-            PageNotice::Success("The loss is accepted. The users are being counted again.".to_owned())
-        }
+        Some("losses") => PageNotice::Success("The loss is accepted.".to_owned()),
         Some(_) => PageNotice::Success(
             "The task starts within a minute or two. If it is already running, it starts after that run."
                 .to_owned(),

@@ -129,9 +129,10 @@ async fn users_outrank_a_blocked_probe_across_a_restart_but_not_for_ever() {
     sleep(PAUSE).await;
     assert_eq!(summary(&realm), RED);
     assert_eq!(visit(&realm, 0).await, (Outcome::Passed, GREEN));
+    sleep(Duration::from_mins(10)).await;
     realm.restart().await;
     assert_eq!(summary(&realm), GREEN);
-    sleep(Duration::from_mins(15)).await;
+    sleep(Duration::from_mins(5)).await;
     assert_eq!(summary(&realm), RED);
 }
 

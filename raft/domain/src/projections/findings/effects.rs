@@ -17,7 +17,7 @@ pub(super) fn excuse_used_urls(all: &mut [Finding], board: &FindingBoard) -> BTr
     for finding in all.iter_mut().filter(|finding| {
         finding.code == FindingCode::BalancerLost && finding.effect().if_true() == Effect::StopsSite
     }) {
-        if board.is_outranked(finding, &UserSuccess::TaskAt(finding.subject.clone())) {
+        if board.outranking_age(finding, &UserSuccess::TaskAt(finding.subject.clone())).is_some() {
             (finding.severity, finding.effect) = (Severity::Note, Some(Effect::None));
             "Users still finish tasks there. An outage at this address would show only after 15 minutes."
                 .clone_into(&mut finding.impact);

@@ -37,7 +37,9 @@ pub fn assess(consensus: &dyn Consensus) -> Assessment {
         effects::resolve(&mut all, config, &status, &ready);
     }
     for finding in &mut all {
-        if finding.effect() == Effect::StopsAll && board.is_outranked(finding, &UserSuccess::Reset) {
+        if finding.effect() == Effect::StopsAll
+            && board.outranking_age(finding, &UserSuccess::Reset).is_some()
+        {
             finding.set_effect(Effect::StopsSome);
         }
     }

@@ -100,9 +100,18 @@ impl FindingBoard {
         self.lock().successes.insert(success, Span(0));
     }
 
-    /// Whether some node has lately seen this success, and the finding was listed before it.
+    /// After a restart: the listed finding had been outranked by a success that is now this old.
+    pub fn restore_success(&self, finding: &Finding, success: UserSuccess, age: Span) {
+        if age < SUCCESS_LIFE {
+            let mut state = self.lock();
+            state.successes.insert(success, age);
+            state.finding_ages.insert((finding.key(), finding.what.clone()), age);
+        }
+    }
+
+    /// How long ago some node has seen this success, if the finding was listed before it.
     #[must_use]
-    pub fn is_outranked(&self, finding: &Finding, success: &UserSuccess) -> bool {
+    pub fn outranking_age(&self, finding: &Finding, success: &UserSuccess) -> Option<Span> {
         let state = self.lock();
         let of_peers = state.peers.values().flat_map(|peer| {
             peer.report
@@ -119,7 +128,7 @@ impl FindingBoard {
             FindingCode::BalancerLost => Span(listed.0.saturating_add(PROBE_LEAD.0)),
             _ => listed,
         };
-        age.is_some_and(|age| age < lead)
+        age.filter(|age| *age < lead)
     }
 }
 
