@@ -6,9 +6,10 @@ use super::{GREEN, PARTIAL, PAUSE, RED, USERS, visit};
 use crate::browser::{Browser, STEP, start};
 
 use crate::fakes::{FakeUser, World};
+use crate::size::size;
 use crate::staff::administrator;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::projections::findings::{self, FindingCode};
 use passquorum_domain::state::audit::AuditEvent;
@@ -148,6 +149,29 @@ async fn a_missing_right_is_not_blamed_on_the_ou_that_users_have_left() {
     }
     sleep(3 * PAUSE).await;
     assert!(realm.verdict().evidence.contains("OU=Outside"), "{:?}", realm.verdict());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_losses_of_a_large_directory_are_estimated_from_a_sample() {
+    let realm = Realm::start(&[Proof::Email], 1).await;
+    let (world, count) = (&realm.world, size(2_400, 20_000));
+    let model = world.directory.user(&name(0));
+    let staff = (0..count).map(|number| {
+        let mut user = model.clone();
+        user.record.user.guid = ObjectGuid((1_000 + number as u128).to_be_bytes());
+        user.record.account = format!("staff{number}");
+        user
+    });
+    world.directory.domain().users.extend(staff);
+    world.clock.forward(Span::days(1));
+    realm.run_daily_tasks().await;
+    world.directory.domain().users.iter_mut().step_by(5).for_each(|user| user.record.email = None);
+    world.clock.forward(Span::days(1));
+    realm.run_daily_tasks().await;
+    sleep(PAUSE / 3).await;
+    let evidence = realm.verdict().evidence;
+    let estimate = evidence.strip_prefix("About ").and_then(|rest| rest.split(' ').next()?.parse().ok());
+    assert!(estimate.is_some_and(|lost: usize| lost.abs_diff(count / 5) < count / 25), "{evidence}");
 }
 
 #[tokio::test(start_paused = true)]
