@@ -43,6 +43,19 @@ pub enum SiteFailure {
     },
 }
 
+impl SiteFailure {
+    /// A proxy's page may differ in each answer.
+    fn is_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (
+                Self::ForeignAnswer { is_form, status, .. },
+                Self::ForeignAnswer { is_form: other_is_form, status: other_status, .. },
+            ) => (is_form, status) == (other_is_form, other_status),
+            _ => std::mem::discriminant(self) == std::mem::discriminant(other),
+        }
+    }
+}
+
 /// The probes that have failed since one passed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 struct SiteRecord {
@@ -51,7 +64,7 @@ struct SiteRecord {
     /// A pass from before the start must not outweigh the failures of other nodes.
     #[serde(skip)]
     has_passed: bool,
-    /// When a user last finished a task despite the failures. The board forgets that at a restart.
+    /// When a user last finished a task despite this failure. The board forgets that at a restart.
     #[serde(default)]
     outranked_at: Option<Timestamp>,
 }
@@ -97,7 +110,7 @@ impl SiteRecords {
             let age = failure.and_then(|failure| {
                 board.outranking_age(&finding(ports, url, failure), &UserSuccess::TaskAt(url.clone()))
             });
-            record.outranked_at = age.map(|age| ports.now().minus(age));
+            record.outranked_at = age.map(|age| ports.now().minus(age)).or(record.outranked_at);
         }
     }
 
@@ -126,6 +139,9 @@ impl SiteRecords {
             record.failures =
                 if failure.is_some() { MIN_FAILURES.min(record.failures.saturating_add(1)) } else { 0 };
             record.has_passed |= failure.is_none();
+            let is_same =
+                record.last.as_ref().zip(failure.as_ref()).is_some_and(|(last, new)| last.is_like(new));
+            record.outranked_at = record.outranked_at.filter(|_| is_same);
             record.last = failure;
         }
     }
@@ -139,7 +155,10 @@ impl SiteRecords {
         let findings = self.0.iter().filter_map(|(url, record)| {
             let is_reached =
                 works(record) || peers.values().any(|peer| peer.site_urls.get(url) == Some(&true));
-            Some(finding(ports, url, record.last.as_ref().filter(|_| !is_reached)?))
+            let finding = finding(ports, url, record.last.as_ref().filter(|_| !is_reached)?);
+ if record.outranked_at.is_none() || finding.code != FindingCode::BalancerLost { return Some(finding); }
+ let remedy = format!("Users have finished tasks there despite this. Let GET and POST pass from the nodes to {PROBE_PATH}, with the user agent passquorum-probe.");
+ Some(Finding { remedy, ..finding }.in_doubt(Effect::StopsSite))
         });
         board.set(BOARD_SOURCE, findings.collect());
     }

@@ -2,7 +2,9 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::users::listing;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
@@ -44,7 +46,7 @@ pub(crate) fn counts(error: &AppError) -> bool {
     !(is_input || error.is_excused || matches!(error.code, Locked | Busy | OutboxFull | TooManyRequests))
 }
 
-pub(crate) fn step_finding(ports: &Ports, step: &str, error: &AppError) -> Finding {
+pub(crate) fn step_finding(ports: &Ports, step: &str, user: Option<&UserRef>, error: &AppError) -> Finding {
     let what = format!(
         "On node {}, a reset failed at the step “{step}” with {}.",
         ports.consensus.node_id(),
@@ -53,10 +55,17 @@ pub(crate) fn step_finding(ports: &Ports, step: &str, error: &AppError) -> Findi
     let remedy = if error.http_status() >= 500 {
         error.code.remedy()
     } else {
-        "Look one of these users up on the Admin site, which says what is in their way."
+        "See what is in the way of the user below: passquorum user NAME"
     };
-    let diagnostic = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
+    let cause = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
+    let name = user.and_then(|user| find_name(ports, user)).map(|name| format!("the user {name}: "));
+    let diagnostic = name.unwrap_or_default() + &cause;
     Finding::new(FindingCode::StepsFailing, what, remedy).about(step).with_diagnostic(&diagnostic)
+}
+
+fn find_name(ports: &Ports, user: &UserRef) -> Option<String> {
+    let listing = listing::last(ports, ports.local_config()?.connection(user.connection)?)?;
+    Some(listing.find(user.guid)?.name().to_owned())
 }
 
 fn provider_subject(provider: &Identifier) -> String {

@@ -118,7 +118,7 @@ finding_codes! {
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT, StopsDirectory;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT, StopsDirectory;
     ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.", StopsDirectory;
-    HiddenFlags, "hidden-flags", Warning, "These users get no task, since their accounts may be disabled.";
+    HiddenFlags, "hidden-flags", Warning, "Such a user cannot reset, since no node can tell whether the account is disabled.";
     RehearsalFailed, "rehearsal-failed", Bad, "Users of this policy cannot reset on this node.", StopsPolicy;
     RehearsalSlow, "rehearsal-slow", Note, "Users may wait long for each page.";
     NobodyRegistered, "nobody-registered", Note, "Users who have not registered need the helpdesk for a reset.";

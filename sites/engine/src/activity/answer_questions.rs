@@ -81,7 +81,7 @@ impl ActivityHandler for QuestionAuthentication {
         // The visitor learns nothing of it, and their input cannot have caused it.
         if let Some(refusal) = refusal.filter(|_| context.progress.kind == WorkflowKind::ForgotPassword) {
             let step = context.activity().map_or(self.label(), super::label);
-            let finding = outcomes::step_finding(&app.ports, step, &refusal);
+            let finding = outcomes::step_finding(&app.ports, step, context.user(), &refusal);
             let now = app.ports.now();
             app.ports
                 .consensus

@@ -77,6 +77,11 @@ async fn a_failed_read_ends_by_its_repeat_when_nobody_tries() {
     realm.world.clock.forward(Span::minutes(59));
     sleep(4 * PAUSE).await;
     assert_eq!(summary(&realm), PARTIAL);
+    let findings = findings::assess(&*realm.world.ports().consensus).findings;
+    assert!(
+        findings.iter().any(|finding| finding.diagnostic.starts_with("the user user7: ")),
+        "{findings:?}"
+    );
     realm.repair();
     sleep(2 * PAUSE).await;
     assert_eq!(summary(&realm), GREEN);
@@ -134,6 +139,10 @@ async fn users_outrank_a_blocked_probe_across_a_restart_but_not_for_ever() {
     realm.restart().await;
     assert_eq!(summary(&realm), GREEN);
     sleep(Duration::from_mins(5)).await;
+    assert!(summary(&realm).starts_with("It is not known"));
+    let selector = Selector::LargerThan(0);
+    realm.break_with(&Fault::Relay { link: Link::SiteUrl, selector, harm: Harm::Site(Duration::ZERO, 502) });
+    sleep(PAUSE).await;
     assert_eq!(summary(&realm), RED);
 }
 

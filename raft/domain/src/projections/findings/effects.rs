@@ -21,7 +21,6 @@ pub(super) fn excuse_used_urls(all: &mut [Finding], board: &FindingBoard) -> BTr
             (finding.severity, finding.effect) = (Severity::Note, Some(Effect::None));
             "Users still finish tasks there. An outage at this address would show only after 15 minutes."
                 .clone_into(&mut finding.impact);
-            "Let GET and POST pass from the nodes to /self-service/start/probe, with the user agent passquorum-probe.".clone_into(&mut finding.remedy);
             urls.insert(finding.subject.clone());
         }
     }

@@ -28,18 +28,15 @@ fn reset_step(run_config: &RunConfig, progress: &RunProgress) -> Option<&'static
 pub(super) fn record_failure(app: &App, run_config: &RunConfig, progress: &RunProgress, error: &AppError) {
     let Some(step) = reset_step(run_config, progress).filter(|_| outcomes::counts(error)) else { return };
     let (has_proof, now) = (has_proof(run_config, progress), app.ports.now());
+    let user = if let RunSubject::User { user, .. } = &progress.subject { Some(user) } else { None };
     if has_proof {
-        let finding = outcomes::step_finding(&app.ports, step, error);
+        let finding = outcomes::step_finding(&app.ports, step, user, error);
         app.ports
             .consensus
             .board()
             .record_failed_step(UserFailure::new(progress.subject.hash(), finding, now), now);
     }
-    let user = if let RunSubject::User { user, .. } = &progress.subject {
-        Requester::Found(user.clone())
-    } else {
-        Requester::Unknown
-    };
+    let user = user.cloned().map_or(Requester::Unknown, Requester::Found);
     app.follow_ups.failed.push(FailedRequest { step, user, error: error.clone(), has_proof });
 }
 

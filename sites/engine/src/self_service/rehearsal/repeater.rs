@@ -146,7 +146,8 @@ async fn repeat(app: &App, FailedRequest { step, error, has_proof, .. }: FailedR
     let is_same = error_of(&outcome)
         .is_some_and(|own| own.code == error.code && (has_proof || own.message == error.message));
     if is_same && let Ok(subject) = users::subject(ports, &user) {
-        let failure = UserFailure::new(subject, outcomes::step_finding(ports, step, &error), ports.now());
+        let failure =
+            UserFailure::new(subject, outcomes::step_finding(ports, step, Some(&user), &error), ports.now());
         ports.consensus.board().record_failed_step(
             UserFailure { reproduced_on: Some(ports.consensus.node_id()), ..failure },
             ports.now(),
