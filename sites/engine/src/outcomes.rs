@@ -55,7 +55,7 @@ pub(crate) fn step_finding(ports: &Ports, step: &str, user: Option<&UserRef>, er
     let remedy = if error.http_status() >= 500 {
         error.code.remedy()
     } else {
-        "See what is in the way of the user below: passquorum user NAME"
+        "Run passquorum user NAME for the user that the diagnostic names."
     };
     let cause = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
     let name = user.and_then(|user| find_name(ports, user)).map(|name| format!("the user {name}: "));

@@ -134,7 +134,7 @@ impl OutcomeStreak {
         if !self.is_stale(now) {
             return Some(Finding {
                 what,
-                remedy: format!("{} The next success ends this.", finding.remedy),
+                remedy: format!("{} The next success of this kind ends it.", finding.remedy),
                 ..finding
             });
         }

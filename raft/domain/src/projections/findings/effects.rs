@@ -19,7 +19,7 @@ pub(super) fn excuse_used_urls(all: &mut [Finding], board: &FindingBoard) -> BTr
     }) {
         if board.outranking_age(finding, &UserSuccess::TaskAt(finding.subject.clone())).is_some() {
             (finding.severity, finding.effect) = (Severity::Note, Some(Effect::None));
-            "Users still finish tasks there. An outage at this address would show only after 15 minutes."
+            "Users still finish tasks there. An outage at this address may show only after 15 minutes."
                 .clone_into(&mut finding.impact);
             urls.insert(finding.subject.clone());
         }
