@@ -156,9 +156,14 @@ impl SiteRecords {
             let is_reached =
                 works(record) || peers.values().any(|peer| peer.site_urls.get(url) == Some(&true));
             let finding = finding(ports, url, record.last.as_ref().filter(|_| !is_reached)?);
- if record.outranked_at.is_none() || finding.code != FindingCode::BalancerLost { return Some(finding); }
- let remedy = format!("Users have finished tasks there despite this. Let GET and POST pass from the nodes to {PROBE_PATH}, with the user agent passquorum-probe.");
- Some(Finding { remedy, ..finding }.in_doubt(Effect::StopsSite))
+            if record.outranked_at.is_none() || finding.code != FindingCode::BalancerLost {
+                return Some(finding);
+            }
+            let remedy = format!(
+                "Users have finished tasks there despite this. Let GET and POST pass from the nodes to \
+                 {PROBE_PATH}, with the user agent passquorum-probe."
+            );
+            Some(Finding { remedy, ..finding }.in_doubt(Effect::StopsSite))
         });
         board.set(BOARD_SOURCE, findings.collect());
     }

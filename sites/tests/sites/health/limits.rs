@@ -163,7 +163,7 @@ async fn a_missing_right_is_not_blamed_on_the_ou_that_users_have_left() {
 #[tokio::test(start_paused = true)]
 async fn the_losses_of_a_large_directory_are_estimated_from_a_sample() {
     let realm = Realm::start(&[Proof::Email], 1).await;
-    let (world, count) = (&realm.world, size(2_400, 20_000));
+    let (world, count) = (&realm.world, size(4_000, 20_000));
     let model = world.directory.user(&name(0));
     let staff = (0..count).map(|number| {
         let mut user = model.clone();
