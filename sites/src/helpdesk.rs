@@ -6,6 +6,7 @@ mod operator;
 mod own_actions;
 mod pages;
 mod search;
+mod user_page;
 
 use crate::extract::{CsrfCheckedForm, RequestContext};
 use crate::routing;

@@ -228,10 +228,18 @@ async fn require_session(
             PageError(AppError::new(ErrorCode::Unauthenticated).with_retry_path(sign_in_path(*site)))
                 .into_response()
         };
-        return if is_read { see_other_static(sign_in_path(*site), None) } else { unauthenticated() };
+        return if is_read {
+            see_other_static(sign_in_path(*site), return_cookie(&request))
+        } else {
+            unauthenticated()
+        };
     };
     let check = match guard.check_session(&request_context, &staff, is_read).await {
-        Ok(SessionCheck::Ended) => return force_sign_out(app, &request_context, &staff, is_read).await,
+        Ok(SessionCheck::Ended) => {
+            let back = return_cookie(&request);
+            let response = force_sign_out(app, &request_context, &staff, is_read).await;
+            return back.into_iter().fold(response, with_cookie);
+        }
         Ok(check) => check,
         Err(_) if route.path == home_path(Site::Admin) => return see_other_static(CLUSTER_PAGE_PATH, None),
         Err(error) => return PageError(error.with_retry_path(home_path(*site))).into_response(),
@@ -270,6 +278,13 @@ async fn require_session(
     }
     request.extensions_mut().insert(staff);
     next.run(request).await
+}
+
+/// Remembers the page that a browser has asked for. What a script fetches is no page.
+fn return_cookie(request: &Request) -> Option<HeaderValue> {
+    let is_page = request.headers().get("sec-fetch-mode").is_none_or(|mode| mode == "navigate");
+    let url = request.uri().path_and_query().filter(|_| is_page && request.method() == Method::GET)?;
+    cookies::set_return_path(url.as_str())
 }
 
 impl RequestContext {

@@ -45,7 +45,7 @@ macro_rules! static_file {
     };
 }
 
-static STATIC_FILES: [StaticFile; 21] = [
+static STATIC_FILES: [StaticFile; 23] = [
     static_file!("passquorum.css", CSS_MIME),
     static_file!("passquorum.js", JS_MIME),
     static_file!("rules.js", JS_MIME),
@@ -56,6 +56,8 @@ static STATIC_FILES: [StaticFile; 21] = [
     static_file!("captcha.js", JS_MIME),
     static_file!("factors.js", JS_MIME),
     static_file!("keep.js", JS_MIME),
+    static_file!("change.js", JS_MIME),
+    static_file!("helpdesk.js", JS_MIME),
     static_file!("objection.js", JS_MIME),
     static_file!("admin.css", CSS_MIME),
     static_file!("admin.js", JS_MIME),

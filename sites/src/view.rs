@@ -428,8 +428,7 @@ pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &App
     ]
     .into_iter()
     .any(|key| message == page.format_message(&key.into()));
-    let is_explained =
-        site == Site::SelfService && error.code == ErrorCode::Forbidden && error.message.is_some();
+    let is_explained = site != Site::Admin && error.code == ErrorCode::Forbidden && error.message.is_some();
     let template = FailurePage {
         message,
         remedy: (!has_own_remedy && !is_explained).then(|| page.remedy(error)),

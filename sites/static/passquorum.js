@@ -79,7 +79,3 @@ if (document.querySelector("main.narrow [name=method]:not([type=hidden])")) {
 } else if (history.state === "choice" && performance.getEntriesByType("navigation")[0]?.toJSON().type === "back_forward") {
   document.querySelector("button[name=other]")?.click();
 }
-
-// A ticket number goes with the operator's next action, also if it was not saved.
-const ticket = document.querySelector(".user-page #ticket");
-if (ticket) document.addEventListener("formdata", (event) => event.formData.has("guid") && event.formData.set("ticket", ticket.value));

@@ -152,6 +152,10 @@ pub(crate) async fn should_skip(context: &RunContext<'_>, activity: &Activity) -
             let Ok(state) = context.app.ports.request_state().await else { return true };
             !context.factor_status(&state).await.is_ok_and(|status| status.factors().is_empty())
         }
+        // The list of methods has said why. What the user has registered there is saved.
+        Activity::ResetPassword(_) if context.follows_method_list() => {
+            reset_password::find_refusal_after_passcode(context).await.is_some()
+        }
         _ => false,
     }
 }

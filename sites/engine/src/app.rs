@@ -2,6 +2,7 @@
 
 pub mod discovery_cache;
 pub(crate) mod follow_ups;
+pub mod registered_count;
 pub mod rights_audit;
 pub mod script_runs;
 pub mod search_index;
@@ -53,6 +54,7 @@ pub struct AppInner {
     /// Held while this node takes a census for a page.
     pub census: Arc<tokio::sync::Mutex<()>>,
     pub day_counter: Arc<tokio::sync::Mutex<DayCounter>>,
+    pub(crate) registered_count: Arc<tokio::sync::Mutex<Option<registered_count::RegisteredCount>>>,
 }
 
 impl Deref for App {
@@ -78,6 +80,7 @@ impl App {
             discoveries,
             provider_tokens: AccessTokenCache::default(),
             day_counter: Arc::default(),
+            registered_count: Arc::default(),
             rights_audits: Default::default(),
             follow_ups: Default::default(),
             visitor_addresses: VisitorAddresses::default(),

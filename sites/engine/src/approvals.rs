@@ -1,8 +1,13 @@
 //! What a second person reads about a request for approval, and how they decide it. Staff and managers share this.
 
+mod terms;
+
+pub(crate) use terms::ApprovalTerms;
+pub use terms::MethodSelection;
+
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
-use crate::locale::text::task_label;
+
 use crate::locale::{Message, MessageKey, Texts};
 use crate::methods::calls;
 use crate::ports::Ports;
@@ -19,7 +24,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{ApprovalId, PolicyId};
+use passquorum_domain::types::ids::{ApprovalId, KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -36,6 +41,11 @@ pub(crate) struct ApprovalDetails {
     /// The names of some members of staff who can decide.
     #[serde(default)]
     pub(crate) staff: Vec<String>,
+    #[serde(default)]
+    pub(crate) terms: ApprovalTerms,
+    /// The operator whose open request this one has replaced, and their name.
+    #[serde(default)]
+    pub(crate) replaced: Option<(KeyedHash, String)>,
 }
 
 impl ApprovalDetails {
@@ -74,6 +84,10 @@ pub struct PendingApproval {
     operator: String,
     reason: String,
     tasks: Vec<HelpdeskTask>,
+    details: ApprovalTerms,
+    /// Each task in words.
+    #[serde(skip)]
+    pub(crate) acts: Vec<Message>,
     until: Timestamp,
     #[serde(skip_serializing_if = "Option::is_none")]
     objection: Option<ObjectionTimes>,
@@ -98,12 +112,16 @@ pub struct PendingApproval {
 
 impl PendingApproval {
     pub(crate) fn new(
+        ports: &Ports,
         approval: &Approval,
         details: ApprovalDetails,
         state: &RealmState,
-        now: Timestamp,
     ) -> Self {
-        let subject = approval.request.subject;
+        let (subject, now) = (approval.request.subject, ports.now());
+        let can_clear_objection = approval.unused_tasks().any(|task| task == HelpdeskTask::UnlockProfile)
+            && state.has_open_objection(subject, now)
+            && (details.terms.clear_objection || !state.level().has_safe_defaults());
+        let terms = ApprovalTerms { clear_objection: can_clear_objection, ..details.terms };
         let objection = state.objection(subject, now);
         Self {
             id: approval.request.id,
@@ -112,10 +130,11 @@ impl PendingApproval {
             operator: details.operator,
             reason: details.reason,
             tasks: approval.unused_tasks().collect(),
+            acts: approval.unused_tasks().map(|task| terms.describe(task, ports, state, subject)).collect(),
+            details: terms,
             until: approval.until,
             objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
-            can_clear_objection: approval.unused_tasks().any(|task| task == HelpdeskTask::UnlockProfile)
-                && state.has_open_objection(subject, now),
+            can_clear_objection,
             call_declined_at: calls::find_recent_decline(state, subject, now),
             denied_at: state
                 .live_events(Some(subject), EventKind::ApprovalDenied, now)
@@ -131,10 +150,7 @@ impl PendingApproval {
     pub fn paragraphs(&self, texts: &Texts) -> Vec<Paragraph> {
         let user = format!("{} ({})", self.display_name, self.name);
         let summary = MessageKey("approval-summary").with("operator", &self.operator).with("user", user);
-        let mut items: Vec<_> = self.tasks.iter().map(|task| texts.text(task_label(*task).0)).collect();
-        if self.can_clear_objection {
-            items.push(format!("{}: {}", texts.text("objection-clear"), texts.text("objection-clear-lead")));
-        }
+        let items = self.acts.iter().map(|act| texts.format(act)).collect();
         let mut paragraphs = vec![
             Paragraph { items, ..texts.format(&summary).into() },
             Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),

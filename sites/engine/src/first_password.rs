@@ -63,7 +63,7 @@ pub struct NewAccount<'s> {
     pub(crate) record: UserRecord,
     pub(crate) subject: KeyedHash,
     /// When it is no longer new.
-    new_until: Timestamp,
+    pub(crate) new_until: Timestamp,
 }
 
 impl<'s> NewAccount<'s> {

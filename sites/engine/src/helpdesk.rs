@@ -1,6 +1,6 @@
 //! The helpdesk: an operator looks a user up, verifies the caller where the policy demands it, and does for them what the policy allows.
 //!
-//! Reading order: `person_status` holds what an operator may see and do; `lookup` has the search and the one check before every task;
+//! Reading order: `person_status` holds what an operator may see and do; `lookup` finds the user again before every task;
 //! `caller` says whether a caller is verified, which that check demands; `question_verification` does that by questions, `factor_verification` by a factor and
 //! `manual_verification` on the operator's word; `prepared_task` is one task, run alone or within a `workflow`, which may begin with an
 //! `intake_form`; `api` serves API clients. `search` lists the users who match a search, `user_path` identifies a user's page, and
@@ -11,7 +11,7 @@
 //! `objectGUID` that the operator saw, never to a name alone; no task skips the check; the audit names the operator of each task.
 
 pub mod api;
-mod approval_request;
+pub mod approval_request;
 pub mod approval_review;
 pub mod approval_status;
 mod call_cause;

@@ -7,6 +7,7 @@ pub mod census;
 pub mod disputed_profile;
 pub mod explanation;
 pub mod former_profiles;
+pub mod live_count;
 pub mod logon_names;
 pub(crate) mod losses;
 pub mod markers;

@@ -143,7 +143,13 @@ impl FileFormat {
         format!("{}-{}.{}", query.kind.name(), query.period.last, self.extension())
     }
 
-    pub async fn encode(self, table: ReportData) -> Result<Vec<u8>, AppError> {
+    pub async fn encode(
+        self,
+        ports: &Ports,
+        config: &RealmConfig,
+        mut table: ReportData,
+    ) -> Result<Vec<u8>, AppError> {
+        display_names::add_columns(ports, config, &mut table).await;
         let write = move || match self {
             Self::Csv => Ok(table.to_csv()),
             Self::Xlsx => table.to_xlsx().map_err(AppError::internal),

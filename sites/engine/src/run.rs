@@ -28,6 +28,7 @@ mod progress;
 pub(crate) mod proof_basis;
 mod step;
 mod ticket;
+mod unlock;
 pub(crate) mod update;
 mod values;
 
@@ -46,8 +47,9 @@ pub use progress::{ActivityState, AddedProof, NestedDialogue, RunProgress, RunSu
 pub use step::{NextStep, StepCompletion, StepResult};
 pub use ticket::{
     TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket, prepare_change,
-    prepare_email_removal, prepare_pre_execute, remove_email_separately,
+    prepare_email_removal, prepare_pre_execute, prepare_unlock, remove_email_separately,
 };
+pub use unlock::UnlockOutcome;
 pub use values::RunValues;
 
 use self::progress::TicketPurpose;
@@ -308,7 +310,12 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
         ));
     }
     let workflow = policy.workflows.iter().find(|stored| stored.id == workflow)?;
-    let activities = after_passcode::plan_after_passcode(config, policy, workflow, location, app.ports.now());
+    let mut activities =
+        after_passcode::plan_after_passcode(config, policy, workflow, location, app.ports.now());
+    // A node of the previous release may take the next step, and counts the places in the old order.
+    if state.level().has_safe_defaults() {
+        unlock::move_before_methods(&mut activities);
+    }
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 

@@ -93,7 +93,9 @@ impl ValidatedToken {
         if !scopes.is_subset(&READING_SCOPES.into()) {
             let scopes: Vec<_> = scopes.iter().map(|scope| scope.name()).collect();
             let text = format!("There is a new API token {name}, with these scopes: {}.", scopes.join(", "));
-            emails = alerts::prepare(ports, &actor, &text, creator_name).await;
+            let author =
+                actor.person().map_or(alerts::Author::Other(&actor), |_| alerts::Author::Named(creator_name));
+            emails = alerts::prepare(ports, author, &text, "").await;
         }
         let create =
             |emails| ports.admission.create_api_token(actor.clone(), &name, scopes, lifetime, emails);

@@ -79,7 +79,7 @@ lock-lifted-subject = Helpdesk vám odemkl samoobsluhu
 lock-lifted =
     Dobrý den, { $user_name },
 
-    samoobsluha byla pro váš účet { $account } uzamčena. Helpdesk ji dne { $time } odemkl. Můžete to zkusit znovu.
+    samoobsluha byla pro váš účet { $account } uzamčena. Helpdesk ji dne { $time } odemkl.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Dobrý den, { $user_name },
 
     helpdesk dne { $time } odemkl váš účet { $account }. Vaše heslo se nezměnilo.
+
+    Pokud jste o to nežádali, ihned kontaktujte helpdesk.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Váš účet nebyl uzamčen
+account-not-locked =
+    Dobrý den, { $user_name },
+
+    dne { $time } bylo vyžádáno odemknutí vašeho účtu { $account }, účet však nebyl uzamčen. Vaše heslo se nezměnilo.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk.
 

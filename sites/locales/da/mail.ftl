@@ -79,7 +79,7 @@ lock-lifted-subject = Helpdesk har låst selvbetjening op for dig
 lock-lifted =
     Hej { $user_name }
 
-    Selvbetjening for din konto { $account } var låst. Helpdesk låste den op den { $time }. Du kan prøve igen.
+    Selvbetjening for din konto { $account } var låst. Helpdesk låste den op den { $time }.
 
     Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Hej { $user_name }
 
     Helpdesk låste din konto { $account } op den { $time }. Din adgangskode er ikke ændret.
+
+    Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Din konto var ikke låst
+account-not-locked =
+    Hej { $user_name }
+
+    Der blev bedt om oplåsning af din konto { $account } den { $time }, men kontoen var ikke låst. Din adgangskode er ikke ændret.
 
     Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = Der Helpdesk hat den Self-Service für Sie entsperrt
 lock-lifted =
     Guten Tag { $user_name },
 
-    der Self-Service für Ihr Konto { $account } war gesperrt. Der Helpdesk hat ihn am { $time } entsperrt. Sie können es erneut versuchen.
+    der Self-Service für Ihr Konto { $account } war gesperrt. Der Helpdesk hat ihn am { $time } entsperrt.
 
     Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Guten Tag { $user_name },
 
     der Helpdesk hat am { $time } Ihr Konto { $account } entsperrt. Ihr Kennwort hat sich nicht geändert.
+
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Ihr Konto war nicht gesperrt
+account-not-locked =
+    Guten Tag { $user_name },
+
+    am { $time } wurde die Entsperrung Ihres Kontos { $account } angefordert, es war aber nicht gesperrt. Ihr Kennwort wurde nicht geändert.
 
     Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 

@@ -81,7 +81,7 @@ lock-lifted-subject = The helpdesk unlocked self-service for you
 lock-lifted =
     Hello { $user_name },
 
-    Self-service for your account { $account } had been locked. The helpdesk unlocked it on { $time }. You can try again.
+    Self-service for your account { $account } had been locked. The helpdesk unlocked it on { $time }.
 
     If you did not ask for this, contact your helpdesk immediately.
 
@@ -104,6 +104,17 @@ helpdesk-unlocked =
     Hello { $user_name },
 
     The helpdesk unlocked your account { $account } on { $time }. Your password has not changed.
+
+    If you did not ask for this, contact your helpdesk immediately.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Your account was not locked
+account-not-locked =
+    Hello { $user_name },
+
+    An unlock of your account { $account } was requested on { $time }, but the account was not locked. Your password has not changed.
 
     If you did not ask for this, contact your helpdesk immediately.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = El soporte técnico le ha desbloqueado el autoservicio
 lock-lifted =
     Hola, { $user_name }:
 
-    El autoservicio de su cuenta { $account } se había bloqueado. El soporte técnico lo desbloqueó el { $time }. Puede volver a intentarlo.
+    El autoservicio de su cuenta { $account } se había bloqueado. El soporte técnico lo desbloqueó el { $time }.
 
     Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Hola, { $user_name }:
 
     El soporte técnico desbloqueó su cuenta { $account } el { $time }. Su contraseña no ha cambiado.
+
+    Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Su cuenta no estaba bloqueada
+account-not-locked =
+    Hola, { $user_name }:
+
+    El { $time } se pidió el desbloqueo de su cuenta { $account }, pero no estaba bloqueada. Su contraseña no ha cambiado.
 
     Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = L’assistance a déverrouillé le libre-service pour vous
 lock-lifted =
     Bonjour { $user_name },
 
-    Le libre-service avait été verrouillé pour votre compte { $account }. L’assistance l’a déverrouillé le { $time }. Vous pouvez réessayer.
+    Le libre-service avait été verrouillé pour votre compte { $account }. L’assistance l’a déverrouillé le { $time }.
 
     Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Bonjour { $user_name },
 
     L’assistance a déverrouillé votre compte { $account } le { $time }. Votre mot de passe n’a pas changé.
+
+    Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Votre compte n’était pas verrouillé
+account-not-locked =
+    Bonjour { $user_name },
+
+    Le déverrouillage de votre compte { $account } a été demandé le { $time }, mais il n’était pas verrouillé. Votre mot de passe n’a pas changé.
 
     Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = L’help desk le ha sbloccato il self-service
 lock-lifted =
     Gentile { $user_name },
 
-    il self-service per il suo account { $account } era stato bloccato. L’help desk lo ha sbloccato in data { $time }. Può riprovare.
+    il self-service per il suo account { $account } era stato bloccato. L’help desk lo ha sbloccato in data { $time }.
 
     Se non lo ha richiesto lei, contatti subito l’help desk.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Gentile { $user_name },
 
     l’help desk ha sbloccato il suo account { $account } in data { $time }. La sua password non è cambiata.
+
+    Se non lo ha richiesto lei, contatti subito l’help desk.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Il suo account non era bloccato
+account-not-locked =
+    Gentile { $user_name },
+
+    in data { $time } è stato chiesto lo sblocco del suo account { $account }, che però non era bloccato. La sua password non è cambiata.
 
     Se non lo ha richiesto lei, contatti subito l’help desk.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = 헬프데스크에서 셀프 서비스 잠금을 해제했
 lock-lifted =
     { $user_name } 님, 안녕하세요.
 
-    { $account } 계정의 셀프 서비스가 잠겨 있었습니다. { $time }에 헬프데스크에서 잠금을 해제했습니다. 다시 시도할 수 있습니다.
+    { $account } 계정의 셀프 서비스가 잠겨 있었습니다. { $time }에 헬프데스크에서 잠금을 해제했습니다.
 
     본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     { $user_name } 님, 안녕하세요.
 
     { $time }에 헬프데스크에서 { $account } 계정의 잠금을 해제했습니다. 암호는 변경되지 않았습니다.
+
+    본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = 계정이 잠겨 있지 않았습니다
+account-not-locked =
+    { $user_name } 님, 안녕하세요.
+
+    { $time }에 { $account } 계정의 잠금 해제가 요청되었지만 계정이 잠겨 있지 않았습니다. 암호는 변경되지 않았습니다.
 
     본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
 

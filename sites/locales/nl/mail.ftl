@@ -79,7 +79,7 @@ lock-lifted-subject = De helpdesk heeft de selfservice voor u ontgrendeld
 lock-lifted =
     Beste { $user_name },
 
-    De selfservice voor uw account { $account } was vergrendeld. De helpdesk heeft deze op { $time } ontgrendeld. U kunt het opnieuw proberen.
+    De selfservice voor uw account { $account } was vergrendeld. De helpdesk heeft deze op { $time } ontgrendeld.
 
     Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Beste { $user_name },
 
     De helpdesk heeft uw account { $account } op { $time } ontgrendeld. Uw wachtwoord is niet gewijzigd.
+
+    Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Uw account was niet vergrendeld
+account-not-locked =
+    Beste { $user_name },
+
+    Op { $time } is om ontgrendeling van uw account { $account } gevraagd, maar het was niet vergrendeld. Uw wachtwoord is niet gewijzigd.
 
     Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = Pomoc techniczna odblokowała Ci samoobsługę
 lock-lifted =
     Dzień dobry, { $user_name },
 
-    samoobsługa dla Twojego konta { $account } była zablokowana. Pomoc techniczna odblokowała ją dnia { $time }. Możesz spróbować ponownie.
+    samoobsługa dla Twojego konta { $account } była zablokowana. Pomoc techniczna odblokowała ją dnia { $time }.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Dzień dobry, { $user_name },
 
     dnia { $time } pomoc techniczna odblokowała Twoje konto { $account }. Hasło się nie zmieniło.
+
+    Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Twoje konto nie było zablokowane
+account-not-locked =
+    Dzień dobry, { $user_name },
+
+    dnia { $time } poproszono o odblokowanie Twojego konta { $account }, ale nie było ono zablokowane. Twoje hasło się nie zmieniło.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
 

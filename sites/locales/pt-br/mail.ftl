@@ -79,7 +79,7 @@ lock-lifted-subject = O suporte técnico desbloqueou o autoatendimento para voc�
 lock-lifted =
     Olá, { $user_name },
 
-    O autoatendimento da sua conta { $account } havia sido bloqueado. O suporte técnico o desbloqueou em { $time }. Você pode tentar novamente.
+    O autoatendimento da sua conta { $account } havia sido bloqueado. O suporte técnico o desbloqueou em { $time }.
 
     Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Olá, { $user_name },
 
     O suporte técnico desbloqueou sua conta { $account } em { $time }. Sua senha não foi alterada.
+
+    Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Sua conta não estava bloqueada
+account-not-locked =
+    Olá, { $user_name },
+
+    O desbloqueio da sua conta { $account } foi pedido em { $time }, mas ela não estava bloqueada. Sua senha não foi alterada.
 
     Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
 

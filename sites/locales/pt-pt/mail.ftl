@@ -79,7 +79,7 @@ lock-lifted-subject = O suporte técnico desbloqueou-lhe o self-service
 lock-lifted =
     Olá, { $user_name },
 
-    O self-service da sua conta { $account } tinha sido bloqueado. O suporte técnico desbloqueou-o em { $time }. Pode tentar novamente.
+    O self-service da sua conta { $account } tinha sido bloqueado. O suporte técnico desbloqueou-o em { $time }.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Olá, { $user_name },
 
     O suporte técnico desbloqueou a sua conta { $account } em { $time }. A sua palavra-passe não foi alterada.
+
+    Se não fez este pedido, contacte imediatamente o suporte técnico.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = A sua conta não estava bloqueada
+account-not-locked =
+    Olá, { $user_name },
+
+    O desbloqueio da sua conta { $account } foi pedido em { $time }, mas a conta não estava bloqueada. A sua palavra-passe não foi alterada.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico.
 

@@ -79,7 +79,7 @@ lock-lifted-subject = Supporten har låst upp självbetjäningen åt dig
 lock-lifted =
     Hej { $user_name }!
 
-    Självbetjäningen för ditt konto { $account } hade låsts. Supporten låste upp den { $time }. Du kan försöka igen.
+    Självbetjäningen för ditt konto { $account } hade låsts. Supporten låste upp den { $time }.
 
     Om du inte har bett om detta ska du kontakta supporten omedelbart.
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     Hej { $user_name }!
 
     Ditt konto { $account } låstes upp av supporten { $time }. Ditt lösenord har inte ändrats.
+
+    Om du inte har bett om detta ska du kontakta supporten omedelbart.
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = Ditt konto var inte låst
+account-not-locked =
+    Hej { $user_name }!
+
+    Upplåsning av ditt konto { $account } begärdes { $time }, men kontot var inte låst. Ditt lösenord har inte ändrats.
 
     Om du inte har bett om detta ska du kontakta supporten omedelbart.
 

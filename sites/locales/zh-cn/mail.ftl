@@ -79,7 +79,7 @@ lock-lifted-subject = 服务台已为您解锁自助服务
 lock-lifted =
     { $user_name }，您好：
 
-    您的账户 { $account } 的自助服务曾被锁定。服务台已于 { $time } 将其解锁。您可以重试。
+    您的账户 { $account } 的自助服务曾被锁定。服务台已于 { $time } 将其解锁。
 
     如果您没有提出此请求，请立即联系服务台。
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     { $user_name }，您好：
 
     服务台已于 { $time } 解锁您的账户 { $account }。您的密码没有更改。
+
+    如果您没有提出此请求，请立即联系服务台。
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = 您的账户并未被锁定
+account-not-locked =
+    { $user_name }，您好：
+
+    有人于 { $time } 请求解锁您的账户 { $account }，但该账户并未被锁定。您的密码没有更改。
 
     如果您没有提出此请求，请立即联系服务台。
 

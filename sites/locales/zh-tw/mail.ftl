@@ -79,7 +79,7 @@ lock-lifted-subject = 服務台已為您解除鎖定自助服務
 lock-lifted =
     { $user_name } 您好：
 
-    您的帳戶 { $account } 的自助服務先前遭到鎖定。服務台已於 { $time } 解除鎖定。您可以再試一次。
+    您的帳戶 { $account } 的自助服務先前遭到鎖定。服務台已於 { $time } 解除鎖定。
 
     如果您並未提出此要求，請立即連絡服務台。
 
@@ -102,6 +102,17 @@ helpdesk-unlocked =
     { $user_name } 您好：
 
     服務台已於 { $time } 解除鎖定您的帳戶 { $account }。您的密碼並未變更。
+
+    如果您並未提出此要求，請立即連絡服務台。
+
+    { $organisation }
+    { $site }
+
+account-not-locked-subject = 您的帳戶並未被鎖定
+account-not-locked =
+    { $user_name } 您好：
+
+    有人於 { $time } 要求解除您帳戶 { $account } 的鎖定，但該帳戶並未被鎖定。您的密碼並未變更。
 
     如果您並未提出此要求，請立即連絡服務台。
 

@@ -118,7 +118,7 @@ impl DayCount {
             }
             // A bulk task would dwarf what users and operators do.
             _ if matches!(entry.actor, Actor::Administrator(_)) => {}
-            ("account.unlock" | "attempt.unlock", Success) => self.unlocks += 1,
+            ("account.unlock" | "attempt.unlock", Success) if !entry.has_found_no_lock() => self.unlocks += 1,
             ("mail.send", Failure) => self.failed_emails += 1,
             (_, Failure | Unknown) => self.failures += 1,
             _ => {}

@@ -76,7 +76,8 @@ pub(crate) fn list_must_register(user_list: &UserList<'_>, state: &RealmState, t
         user.policy.is_some() && matches!(user.registration, Missing | Outdated | InsideOnly)
     };
     table.extend_rows(user_list.current_users().into_iter().filter(must_register), |user| {
-        let invitation = state.invitation(user.subject).map(invitation_cell);
+        let invitation =
+            state.invitation(user.subject).map(|invitation| invitation_cell(invitation, user_list));
         let deadline = user
             .policy
             .and_then(|id| user_list.config.policy(id))
@@ -89,10 +90,11 @@ pub(crate) fn list_must_register(user_list: &UserList<'_>, state: &RealmState, t
     });
 }
 
-fn invitation_cell(invitation: Invitation) -> ReportCell {
+fn invitation_cell(invitation: Invitation, user_list: &UserList<'_>) -> ReportCell {
+    let value = invitation.describe(user_list.config.general.daily_tasks.zone());
     match invitation.sent_at.filter(|_| invitation.status == InvitationStatus::Sent) {
-        Some(at) => ReportCell::labelled(invitation.describe(), format!("Sent on {}", utc::format(at))),
-        None => ReportCell::Text(invitation.describe()),
+        Some(at) => ReportCell::labelled(value, format!("Sent on {}", utc::format(at))),
+        None => ReportCell::Text(value),
     }
 }
 

@@ -6,9 +6,8 @@ use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::response::Response;
-use passquorum_sites_engine::approvals::PendingApproval;
+use passquorum_sites_engine::approvals::{ApprovalDecision, PendingApproval};
 use passquorum_sites_engine::helpdesk::approval_review;
-use passquorum_sites_engine::locale::MessageKey;
 
 pub(super) const PAGE_PATH: &str = "/admin/approvals";
 
@@ -17,7 +16,7 @@ pub(super) const PAGE_PATH: &str = "/admin/approvals";
 struct AdminApprovalsPage {
     page: PageLayout,
     menu_path: &'static str,
-    notice: Option<MessageKey>,
+    decision: Option<ApprovalDecision>,
     approvals: Vec<PendingApproval>,
 }
 
@@ -29,17 +28,20 @@ pub(super) async fn submit_decision(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let notice = approval_review::submit(&context.app.ports, &context.staff, &form).await?;
-    render_list(&context, Some(notice)).await
+    let decision = approval_review::submit(&context.app.ports, &context.staff, &form).await?;
+    render_list(&context, Some(decision)).await
 }
 
-async fn render_list(context: &AdminContext, notice: Option<MessageKey>) -> Result<Response, PageError> {
+async fn render_list(
+    context: &AdminContext,
+    decision: Option<ApprovalDecision>,
+) -> Result<Response, PageError> {
     let approvals = approval_review::list_with_contacts(&context.app.ports, &context.staff).await?;
     let page = context.page_layout("Approvals")?;
     render(&AdminApprovalsPage {
         page: page.with_reload_url(PAGE_PATH.to_owned()),
         menu_path: PAGE_PATH,
-        notice,
+        decision,
         approvals,
     })
 }

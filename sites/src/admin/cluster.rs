@@ -75,6 +75,8 @@ pub(super) struct ClusterOverview {
     /// Each finding with the CSS class and the label of its severity.
     pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
     pub(super) rows: Vec<NodeRow>,
+    /// The nodes that are known not to respond.
+    pub(super) silent_count: usize,
     controllers: Vec<DomainControllers>,
 }
 
@@ -165,6 +167,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         spare_voters: describe_spare_voters(status),
         zone_loss: ZoneLoss::from_members(&status.members).summary(),
         rows: rows.collect(),
+        silent_count: status.members.iter().filter(|member| member.is_responsive == Some(false)).count(),
         controllers,
     }
 }

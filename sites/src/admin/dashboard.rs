@@ -20,9 +20,11 @@ use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, CauseCount, DateRange, Day, DayCount, cause_label};
+use passquorum_sites_engine::app::registered_count::RegisteredCount;
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
+use passquorum_sites_engine::profiles::live_count;
 use passquorum_sites_engine::profiles::objectors::{self, ObjectionKind, ObjectorList};
 use passquorum_sites_engine::staff::permission::Permission;
 use rollout::RolloutChecklist;
@@ -53,16 +55,52 @@ struct DashboardPage {
 
 struct DashboardStats {
     backups: backups::BackupOverview,
+    headline: Option<UserHeadline>,
     users: Option<UserStats>,
     usage: Result<UsageStats, HistoryError>,
     /// Whether operators can make resets that the realm does not count.
     misses_resets: bool,
 }
 
+/// The figures at the top: live, or else those of the daily count.
+struct UserHeadline {
+    /// The time of the listing, or of the daily count.
+    at: Timestamp,
+    is_live: bool,
+    served: u64,
+    eligible: u64,
+    registered: UserShare,
+    allowance: Option<u64>,
+}
+
+impl UserHeadline {
+    fn new(
+        live: Option<RegisteredCount>,
+        daily: Option<&UserStatistics>,
+        config: &RealmConfig,
+    ) -> Option<Self> {
+        let (at, served, eligible, registered) = match (live, daily) {
+            (Some(live), _) => (live.listed_at, live.served, live.eligible, live.registered),
+            (None, Some(daily)) => {
+                let registered = daily.policies.iter().map(|policy| policy.ready_users()).sum();
+                (daily.counted_at, daily.served_users(), daily.served_users(), registered)
+            }
+            (None, None) => return None,
+        };
+        let registered = UserShare::new("Registered", registered, eligible);
+        Some(Self {
+            at,
+            is_live: live.is_some(),
+            served,
+            eligible,
+            registered,
+            allowance: config.general.reports.allowance,
+        })
+    }
+}
+
 struct UserStats {
     counted_at: Timestamp,
-    served: u64,
-    registered: UserShare,
     methods: Vec<UserShare>,
     allowance: Option<u64>,
     trend: Option<ColumnChart>,
@@ -136,11 +174,12 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
         // This brings the notices among the findings up to date.
         notices::list(ports).await;
         let timeout_error = || HistoryError("the history did not respond in time".to_owned());
-        let usage = tokio::time::timeout(HISTORY_TIMEOUT, load_usage_stats(&context, config))
-            .await
-            .unwrap_or_else(|_| Err(timeout_error()));
+        let usage = tokio::time::timeout(HISTORY_TIMEOUT, load_usage_stats(&context, config));
+        let (usage, live) = tokio::join!(usage, live_count::count_registered(&context.app));
+        let usage = usage.unwrap_or_else(|_| Err(timeout_error()));
         stats = Some(DashboardStats {
             backups: backups::build_overview(&state, page.texts()),
+            headline: UserHeadline::new(live, state.statistics(), config),
             users: state.statistics().map(|statistics| user_stats(config, statistics)),
             usage,
             misses_resets: advice::operator_reach(&state, config) > 0,
@@ -175,7 +214,7 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     }
     let checklist = stats.as_ref().filter(|_| context.rights.is_full()).map(|stats| {
         let has_user_reset = stats.usage.as_ref().is_ok_and(|usage| usage.resets_alone().users > 0);
-        let is_rolled_out = stats.users.as_ref().is_some_and(|users| users.registered.percent > 50);
+        let is_rolled_out = stats.headline.as_ref().is_some_and(|users| users.registered.percent > 50);
         RolloutChecklist::new(&context.app, &state, config, has_user_reset, is_rolled_out)
     });
     if checklist.iter().flat_map(|list| &list.pending).any(|step| step.invites_at.is_some()) {
@@ -228,12 +267,6 @@ fn user_stats(config: &RealmConfig, statistics: &UserStatistics) -> UserStats {
     let trend: Vec<_> = statistics.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
     UserStats {
         counted_at: statistics.counted_at,
-        served,
-        registered: UserShare::new(
-            "Registered",
-            statistics.policies.iter().map(|policy| policy.ready_users()).sum(),
-            served,
-        ),
         methods: questions.into_iter().chain(credentials).collect(),
         allowance,
         trend: (trend.len() > 1).then(|| ColumnChart::new("Managed users", trend, allowance)),

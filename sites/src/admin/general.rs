@@ -14,6 +14,7 @@ use super::time_zone::{ZONE_LABEL, ZONE_SEPARATORS, time_of_day};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
+use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::{Schedule, TaskKind};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, MirrorSettings, RealmConfig};
@@ -136,19 +137,19 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
             TaskKind::PasswordAge => "Such as mon-thu 05:00, so that no password expires just before a weekend.",
             TaskKind::Reports => "Such as mon 06:00. Choose the reports under Reports.",
         };
-        let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
+        let schedule = general.schedules.get(&kind).map(|schedule| schedule.to_explicit()).unwrap_or_default();
         EditInput::line(schedule_field(kind), tasks::task_label(kind), hint, &schedule)
     }));
-    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or after midnight if it is less than six hours late. Otherwise it waits for its next day. A task that has started runs until it is done. Enter “never” to run a task only when an administrator presses Run now under Daily tasks.";
+    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A time without a zone is saved in the zone that is set under Organisation. A task that misses its time starts later that day, or after midnight if it is less than six hours late. Otherwise it waits for its next day. A task that has started runs until it is done. Enter “never” to run a task only when an administrator presses Run now under Daily tasks.";
     FormSection::new("Daily tasks", note, inputs)
 }
 
-fn read_schedules(fields: &mut FormReader) -> BTreeMap<TaskKind, Schedule> {
+fn read_schedules(fields: &mut FormReader, zone: ClockZone) -> BTreeMap<TaskKind, Schedule> {
     let mut schedules = BTreeMap::new();
     for kind in TaskKind::ALL {
         let field = schedule_field(kind);
         let input = fields.text(&field);
-        match input.parse::<Schedule>() {
+        match Schedule::parse_typed(&input, zone) {
             _ if input.is_empty() => {}
             Ok(schedule) => {
                 schedules.insert(kind, schedule);
@@ -217,6 +218,7 @@ fn read_settings(fields: &mut FormReader, current: &RealmConfig) -> GeneralSetti
         settings::LEAVER_SETTINGS,
     ]
     .concat();
+    let daily_tasks = read_daily_time(fields, general.daily_tasks);
     GeneralSettings {
         source_limit: setting_inputs::read(
             fields,
@@ -233,10 +235,10 @@ fn read_settings(fields: &mut FormReader, current: &RealmConfig) -> GeneralSetti
         mirror: read_mirror(fields, current),
         offline: setting_inputs::read(fields, OFFLINE_PREFIX, settings::OFFLINE_SETTINGS, &general.offline),
         history: setting_inputs::read(fields, HISTORY_PREFIX, settings::HISTORY_SETTINGS, &general.history),
-        daily_tasks: read_daily_time(fields, general.daily_tasks),
+        daily_tasks,
         logon: user_settings::read_logon(fields, &general.logon),
         leavers: leavers_form::read_scopes(fields, current),
-        schedules: read_schedules(fields),
+        schedules: read_schedules(fields, daily_tasks.zone()),
         ..setting_inputs::read(fields, FIELD_PREFIX, &simple_settings, general)
     }
 }

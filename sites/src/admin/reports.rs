@@ -202,7 +202,7 @@ pub(super) async fn submit_report(
     let begins = table.history_begins.map(|at| format!("-history-begins-{}.", table.calendar.day(at)));
     let name = format.file_name(&query).replace('.', begins.as_deref().unwrap_or("."));
     let name = format!("attachment; filename=\"{name}\"");
-    let file = format.encode(table).await?;
+    let file = format.encode(&context.app.ports, &config, table).await?;
     Ok(([(header::CONTENT_TYPE, format.media_type()), (header::CONTENT_DISPOSITION, &name)], file)
         .into_response())
 }

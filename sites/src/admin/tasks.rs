@@ -81,7 +81,12 @@ pub(super) async fn list_tasks(
 ) -> Result<Response, PageError> {
     let state = context.app.ports.current_state().await?;
     let config = context.config().await?;
-    let notice = match query.requested.as_deref() {
+    let overview = TaskOverview::new(&state, &config, context.app.ports.now());
+    let is_pending = overview
+        .tasks
+        .iter()
+        .any(|task| task.is_requested || task.run.as_ref().is_some_and(|run| run.ended_at.is_none()));
+    let notice = match query.requested.as_deref().filter(|asked| is_pending || *asked == "losses") {
         Some("reminders") => {
             PageNotice::Success("The emails are being sent. Reload this page to see the result.".to_owned())
         }
@@ -92,7 +97,6 @@ pub(super) async fn list_tasks(
         ),
         None => PageNotice::None,
     };
-    let overview = TaskOverview::new(&state, &config, context.app.ports.now());
     let sends_email = config.general.email.is_some();
     let page = context.page_layout("Daily tasks")?;
     let leavers = if page.can_post(LEAVERS_PATH) {

@@ -148,7 +148,14 @@ pub(super) async fn list_tokens(
     context: AdminContext,
     Query(query): Query<RevokedQuery>,
 ) -> Result<Response, PageError> {
-    let revoked_notice = |_| PageNotice::Success("The token is revoked.".to_owned());
+    let revoked_notice = |when: String| {
+        let text = if when == "before" {
+            "This token was already revoked, or no longer exists."
+        } else {
+            "The token is revoked."
+        };
+        PageNotice::Success(text.to_owned())
+    };
     render_page(
         &context,
         query.revoked.map_or(PageNotice::None, revoked_notice),
@@ -229,7 +236,12 @@ pub(super) async fn revoke_token(
     if form.text("descendants").is_some() {
         revocation::revoke(ports, &context.staff.actor(), id, true).await?;
     } else {
-        revocation::revoke_one(ports, &context.staff.actor(), id).await?;
+        match revocation::revoke_one(ports, &context.staff.actor(), id).await {
+            Err(error) if error.code == ErrorCode::NotFound => {
+                return Ok(Redirect::to(&format!("{PAGE_PATH}?revoked=before")).into_response());
+            }
+            result => result?,
+        }
     }
     let state = ports.current_state().await?;
     let descendants = revocation::find_descendants(&state, id, &mut BTreeSet::new());

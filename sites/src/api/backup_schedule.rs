@@ -81,7 +81,7 @@ async fn replace_schedule(
         let text = format!(
             "Scheduled backups have a new recipient: {recipient}. Whoever has its key can read them, including the realm's keys."
         );
-        emails = alerts::prepare(ports, &caller.actor, &text, "").await;
+        emails = alerts::prepare(ports, alerts::Author::Other(&caller.actor), &text, "").await;
     }
     if is_changed {
         let detail = schedule.as_ref().map(|new| ports.seal_detail(&json!(new).to_string())).transpose()?;

@@ -5460,6 +5460,15 @@ components:
         fields: {type: object, additionalProperties: {type: string}, description: 'The values of the step, by the name of the field.'}
         reason: {type: [string, 'null'], description: 'Where `caller.another_way` is true: how the operator verified the caller, in 5 to 300 characters, for the audit.'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'With `reason`: those of `caller.approvable_tasks` that a second person is asked to approve. Ask for the person again until the caller is verified; there is no `proof`.'}
+        details:
+          type: object
+          additionalProperties: false
+          description: 'With `tasks`: what they depend on. The approval allows nothing else, and a task that leaves these out gets them from it.'
+          properties:
+            to: {type: [string, 'null'], description: 'Where the link for a first password goes. That task needs it.'}
+            valid_from: {type: [string, 'null'], description: 'The first day of that link, such as 2027-03-01.'}
+            credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: 'The methods to remove, all in one task. That task needs it.'}
+            clear_objection: {type: [boolean, 'null'], description: 'While an objection is open, unlocking self-service means clearing it. With false it means the plain unlock.'}
         withdraw: {type: [string, 'null'], description: 'The id of `caller.approval`, to end it.'}
       examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}, day: 20717, answers: {answer-0: Stavoren}}]
     ApprovalsRequest:
@@ -5470,12 +5479,22 @@ components:
         session: {type: string}
         decide: {type: [object, 'null'], additionalProperties: false, required: [id, decision], properties: {id: {$ref: '#/components/schemas/Id'}, decision: {enum: [approve, deny]}}}
       examples: [{session: x8K2vQ}]
+    ApprovalDetails:
+      type: object
+      additionalProperties: false
+      description: What the tasks of a request for approval depend on.
+      properties:
+        to: {type: string}
+        valid_from: {type: string}
+        credentials: {type: array, items: {$ref: '#/components/schemas/Id'}}
+        disputed_profile: {type: boolean, description: The suspended answers and the suspended address in the profile are removed too.}
+        clear_objection: {type: boolean}
     ApprovalList:
       type: object
       additionalProperties: false
       required: [requests]
       properties:
-        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, can_clear_objection: {type: boolean, description: 'Present if the operator may use unlock-profile to clear an objection, so that suspended methods work again.'}, objection: {type: object, description: 'Present while the user''s report "This was not me" is open, and for at least seven days after it.', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, details: {$ref: '#/components/schemas/ApprovalDetails'}, actions: {type: array, items: {type: string}, description: 'Each task with its details in words. Show them to the approver.'}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, can_clear_objection: {type: boolean, description: 'Present if the operator may use unlock-profile to clear an objection, so that suspended methods work again.'}, objection: {type: object, description: 'Present while the user''s report "This was not me" is open, and for at least seven days after it.', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -5580,7 +5599,8 @@ components:
         in_browser: {type: boolean, description: 'The caller is verified by a number. Only their browser gets a password or passcode, and `fields.new` is refused.'}
         another_way: {type: boolean, description: The operator may verify the caller in another way.}
         approvable_tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: Present if another way needs a second person.}
-        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {type: string, x-extensible-enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
+        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {type: string, x-extensible-enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, details: {$ref: '#/components/schemas/ApprovalDetails'}, replaced: {type: string, description: The operator whose open request it has replaced.}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
+        other_request: {type: object, additionalProperties: false, required: [operator, has_replaced_yours], properties: {operator: {type: string}, has_replaced_yours: {type: boolean}}, description: 'The open request of another operator, which a new one replaces.'}
         until: {$ref: '#/components/schemas/Time'}
         day: {type: integer}
         questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}

@@ -142,7 +142,7 @@ pub(super) async fn run_report(
     let outdated =
         (!warnings.is_empty()).then_some([(NAMES_OUTDATED_HEADER, HeaderValue::from_static("yes"))]);
     let begins = table.history_begins.map(|at| [(HISTORY_BEGINS_HEADER, utc::format(at))]);
-    Ok((headers, outdated, begins, file.encode(table).await?).into_response())
+    Ok((headers, outdated, begins, file.encode(ports, &config, table).await?).into_response())
 }
 
 pub(super) async fn remind_users(

@@ -19,8 +19,8 @@ const LANGUAGE_COOKIE: &str = "__Host-pq-language";
 const LANGUAGE_COOKIE_TTL: time::Duration = time::Duration::days(365);
 const RETURN_COOKIE: &str = "__Host-pq-return";
 const RETURN_COOKIE_TTL: time::Duration = time::Duration::minutes(15);
-/// The maximum length of a path to return to. Those of the routes are shorter.
-const MAX_RETURN_PATH_LEN: usize = 160;
+/// With its query, such as the filters of a report.
+const MAX_RETURN_PATH_LEN: usize = 600;
 /// The value of the progress cookie after its run has ended.
 const RUN_ENDED_VALUE: &str = "ended";
 
@@ -105,28 +105,33 @@ pub(crate) fn pending_sign_in(headers: &HeaderMap) -> Option<&str> {
     get(headers, SealedCookie::SignIn.name())
 }
 
-/// Remembers the page of the Admin site to return to after a sign-in. `SameSite=Lax`, since an issuer may send the browser back.
+/// Remembers the page to return to after a sign-in. `SameSite=Lax`, since an issuer may send the browser back.
 pub(crate) fn set_return_path(path: &str) -> Option<HeaderValue> {
-    is_admin_path(path).then(|| {
+    is_staff_path(path).then(|| {
         let mut cookie = build(RETURN_COOKIE, path.to_owned(), SameSite::Lax);
         cookie.set_max_age(RETURN_COOKIE_TTL);
         header_value(&cookie)
     })
 }
 
-/// The page of the Admin site to return to after a sign-in.
+/// The page of the Admin or Helpdesk site to return to after a sign-in.
 pub(crate) fn return_path(headers: &HeaderMap) -> Option<&str> {
-    get(headers, RETURN_COOKIE).filter(|path| is_admin_path(path))
+    get(headers, RETURN_COOKIE).filter(|path| is_staff_path(path))
 }
 
 pub(crate) fn clear_return_path() -> HeaderValue {
     clear(RETURN_COOKIE)
 }
 
-fn is_admin_path(path: &str) -> bool {
-    path.starts_with("/admin/")
-        && path.len() <= MAX_RETURN_PATH_LEN
-        && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_".contains(&byte))
+fn is_staff_path(url: &str) -> bool {
+    let (path, query) = url.split_once('?').unwrap_or((url, ""));
+    let has_only = |text: &str, others: &[u8]| {
+        text.bytes().all(|byte| byte.is_ascii_alphanumeric() || others.contains(&byte))
+    };
+    ["/admin/", "/helpdesk/"].iter().any(|site| path.starts_with(site))
+        && url.len() <= MAX_RETURN_PATH_LEN
+        && has_only(path, b"/-_")
+        && has_only(query, b"=&%+.-_*:")
 }
 
 /// Clears the session cookie.

@@ -1,7 +1,7 @@
 //! The page on which an operator decides other operators' requests for approval.
 
 use super::operator::OperatorRequest;
-use super::pages::HOME_PATH;
+use super::user_page::HOME_PATH;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render, see_other};
@@ -9,7 +9,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse as _, Response};
 use http::StatusCode;
-use passquorum_sites_engine::approvals::PendingApproval;
+use passquorum_sites_engine::approvals::{ApprovalDecision, PendingApproval};
 use passquorum_sites_engine::helpdesk::{approval_review, approval_status};
 use passquorum_sites_engine::locale::MessageKey;
 
@@ -19,7 +19,7 @@ pub(super) const PAGE_PATH: &str = "/helpdesk/approvals";
 #[template(path = "helpdesk/approvals.html")]
 struct HelpdeskApprovalsPage {
     page: PageLayout,
-    notice: Option<MessageKey>,
+    decision: Option<ApprovalDecision>,
     approvals: Vec<PendingApproval>,
 }
 
@@ -31,8 +31,8 @@ pub(super) async fn submit_decision(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let notice = approval_review::submit(&context.app.ports, &context.staff, &form).await?;
-    render_list(&context, Some(notice)).await
+    let decision = approval_review::submit(&context.app.ports, &context.staff, &form).await?;
+    render_list(&context, Some(decision)).await
 }
 
 /// Answers the script on the requesting operator's page, which a redirect reloads.
@@ -44,8 +44,11 @@ pub(super) async fn poll_own_request(
     Ok(if is_waiting { StatusCode::NO_CONTENT.into_response() } else { see_other(HOME_PATH, None) })
 }
 
-async fn render_list(context: &OperatorRequest, notice: Option<MessageKey>) -> Result<Response, PageError> {
+async fn render_list(
+    context: &OperatorRequest,
+    decision: Option<ApprovalDecision>,
+) -> Result<Response, PageError> {
     let approvals = approval_review::list_with_contacts(&context.app.ports, &context.staff).await?;
     let page = context.page_layout(MessageKey("approvals")).await?;
-    render(&HelpdeskApprovalsPage { page: page.with_reload_url(PAGE_PATH.to_owned()), notice, approvals })
+    render(&HelpdeskApprovalsPage { page: page.with_reload_url(PAGE_PATH.to_owned()), decision, approvals })
 }

@@ -1,7 +1,7 @@
 //! The page with the number for a caller. It reloads without a script, and leads to the user's page when the caller is verified.
 
 use super::operator::OperatorRequest;
-use super::pages::user_url;
+use super::user_page::user_url;
 use crate::page_error::PageError;
 use crate::view::{self, PageLayout};
 use askama::Template;

@@ -1,7 +1,7 @@
 //! The page with an operator's own actions of the last 24 hours.
 
 use super::operator::OperatorRequest;
-use super::pages::user_url;
+use super::user_page::user_url;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
 use askama::Template;

@@ -1,9 +1,9 @@
 //! The ways to a user's page on the Helpdesk site: the search with its list of results, and the page's own address.
 
 use super::operator::OperatorRequest;
-use super::pages::{HOME_PATH, render_user_page_with, user_url};
+use super::user_page::{self, HOME_PATH, Submission, user_url};
 use crate::extract::CsrfCheckedForm;
-use crate::extract::computer::OfflineFields;
+
 use crate::page_error::PageError;
 use crate::view::user_search::UserSearch;
 use crate::view::{PageLayout, render_with_status};
@@ -16,9 +16,9 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::lookup::USER_NOT_FOUND;
 use passquorum_sites_engine::helpdesk::outcome::TaskReport;
-use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
+
 use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
-use passquorum_sites_engine::helpdesk::{history, person_status, user_path};
+use passquorum_sites_engine::helpdesk::user_path;
 use passquorum_sites_engine::locale::{Message, MessageKey};
 
 #[derive(Template)]
@@ -69,12 +69,8 @@ pub(super) async fn submit_search(
         },
     };
     if let Some(user) = exact {
-        let max_events = if form.text("events") == Some("all") {
-            history::MAX_HISTORY_ROWS
-        } else {
-            person_status::DEFAULT_HISTORY_ROWS
-        };
-        return render_user(&context, user, max_events).await;
+        let submission = Submission::with_events(form.text("events") == Some("all"));
+        return user_page::render(&context, user, TaskReport::default(), submission).await;
     }
     let input = form.text("name").unwrap_or("");
     let Some(results) =
@@ -98,19 +94,10 @@ pub(super) async fn show_user(
     Path(user): Path<String>,
 ) -> Result<Response, PageError> {
     match user_path::resolve(&context, &user).await? {
-        Some(user) => render_user(&context, user, person_status::DEFAULT_HISTORY_ROWS).await,
+        Some(user) => user_page::render(&context, user, TaskReport::default(), Submission::default()).await,
         None => render_with_status(
             StatusCode::NOT_FOUND,
             &HelpdeskSearchPage::new(&context, "", Some(USER_NOT_FOUND)).await?,
         ),
     }
-}
-
-async fn render_user(
-    context: &OperatorRequest,
-    user: PersonStatus,
-    max_events: usize,
-) -> Result<Response, PageError> {
-    render_user_page_with(context, user, TaskReport::default(), None, OfflineFields::default(), max_events)
-        .await
 }

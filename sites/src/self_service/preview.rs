@@ -94,7 +94,7 @@ pub(crate) fn render_page(
             fallbacks: proof.map(|proof| FallbackOptions::new(app, request, workflow.kind, proof, &form)),
             alternatives: form.split_off_alternatives(),
             form,
-            method_links: Vec::new(),
+
             success: None,
             problems: FieldErrors::default(),
         }),

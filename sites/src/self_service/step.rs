@@ -25,7 +25,7 @@ use passquorum_sites_engine::self_service::run_page::{
 use passquorum_sites_engine::self_service::{CurrentStep, SubmitResponse};
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::SealedRun;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepChoice, StepField, StepForm};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepButton, StepChoice, StepField, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]
@@ -44,8 +44,7 @@ pub(super) struct StepPage {
     pub(super) form: StepForm,
     /// The methods that the user can register instead of the recommended one.
     pub(super) alternatives: Option<StepForm>,
-    /// The methods of proof that have pages of their own.
-    pub(super) method_links: Vec<StepChoice>,
+
     /// What the last form has achieved.
     pub(super) success: Option<String>,
     pub(super) problems: FieldErrors,
@@ -178,10 +177,15 @@ pub(super) fn respond(
             };
             Ok(with_cookie(render_step(context, request, *step, problems)?, cookies::set_run(run)?))
         }
-        SubmitResponse::Failed { run, error } => Ok(with_cookie(
-            PageError(error.with_retry_path(context.entry_point.step_path())).into_response(),
-            cookies::set_run(run)?,
-        )),
+        SubmitResponse::Failed { run, error } => {
+            // The same step would meet the same refusal.
+            let error = if error.code == ErrorCode::Forbidden {
+                error
+            } else {
+                error.with_retry_path(context.entry_point.step_path())
+            };
+            Ok(with_cookie(PageError(error).into_response(), cookies::set_run(run)?))
+        }
     }
 }
 
@@ -248,10 +252,13 @@ fn render_step(
             let success =
                 form.take_field(|field| field.name == StepForm::SUCCESS_NOTE).map(|note| note.label);
             let links = form.take_field(|field| field.name == StepForm::METHOD_FIELD && !field.is_required);
-            let method_links = match links.map(|field| field.input) {
-                Some(InputKind::Choice { options, .. }) => options,
-                _ => Vec::new(),
-            };
+            if let Some(InputKind::Choice { options, .. }) = links.map(|field| field.input) {
+                let to_button = |StepChoice { value, label }| StepButton {
+                    value: Some(value),
+                    ..StepButton::new(StepForm::METHOD_FIELD, label)
+                };
+                form.buttons.extend(options.into_iter().map(to_button));
+            }
             let alternatives = form.split_off_alternatives();
             let status = view::form_status(&problems);
             view::render_with_status(
@@ -266,7 +273,7 @@ fn render_step(
                     marker,
                     form,
                     alternatives,
-                    method_links,
+
                     success,
                     problems,
                     fallbacks,

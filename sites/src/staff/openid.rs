@@ -36,7 +36,9 @@ pub(crate) async fn redirect_to_issuer(
     let with_retry_link = |error: AppError| error.with_retry_path(sign_in_path(site));
     let name = name.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     // The Admin site has asked for a fresh proof. A session from any other trip is as old as the one at the issuer.
-    let is_fresh = site == Site::Admin && cookies::return_path(&request.cookies).is_some();
+    let is_fresh = site == Site::Admin
+        && cookies::return_path(&request.cookies).is_some()
+        && request.staff_session(&app, site).is_some();
     let (authorization, link) = AuthorizationRequest::begin(&app, request.browser, site, name, is_fresh)
         .await
         .map_err(with_retry_link)?;

@@ -52,5 +52,5 @@ pub(super) fn clear_sign_in(request: &RequestContext, site: Site, response: Resp
 }
 
 pub(super) fn return_path(request: &RequestContext, site: Site) -> Option<&str> {
-    cookies::return_path(&request.cookies).filter(|_| site == Site::Admin)
+    cookies::return_path(&request.cookies).filter(|path| path.starts_with(home_path(site)))
 }

@@ -4,6 +4,7 @@
 
 mod access_password;
 mod failed_tests;
+mod honest_pages;
 mod nodes;
 mod policy_screen;
 mod unused_parts;

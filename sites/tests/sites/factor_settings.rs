@@ -57,7 +57,7 @@ async fn edit(browser: &mut Browser, path: &str, values: &[(&str, &str)]) -> Pag
     page
 }
 
-async fn saved(browser: &mut Browser, path: &str, values: &[(&str, &str)]) {
+pub(crate) async fn saved(browser: &mut Browser, path: &str, values: &[(&str, &str)]) {
     let page = edit(browser, path, values).await;
     assert!(location(&page).contains("?saved="), "{path}: {}", page.html);
 }
@@ -161,7 +161,7 @@ async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_noth
         send(browser, &format!("{PATH}/remove"), &revision).await
     };
     saved(&mut browser, STAFF, &[("staff.issuers.company", "on")]).await;
-    assert!(remove(&mut browser).await.html.contains("not removed. general.factors.staff.issuers"));
+    assert!(remove(&mut browser).await.html.contains("not removed. General settings › "));
     saved(&mut browser, STAFF, &[("staff.issuers.company", "")]).await;
     assert_eq!(remove(&mut browser).await.status, StatusCode::SEE_OTHER);
     assert_eq!(factors(&world).issuers, []);

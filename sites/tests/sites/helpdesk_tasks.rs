@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 pub(crate) mod approval;
+mod approval_ends;
 mod audit_window;
 pub(crate) mod by_method;
 pub(crate) mod by_number;
@@ -231,7 +232,7 @@ async fn disallowed_tasks_are_neither_offered_nor_executed() {
     assert_eq!(*world.directory.changes.lock().unwrap(), ["write profile", "write profile"]);
     configure(&world, HelpdeskPolicy { tasks: [].into(), ..HelpdeskPolicy::default() });
     for (path, _, more) in TASK_FORMS {
-        let page = act(&mut browser, path, &named(&world, "alice", path), more).await;
+        let page = act(&mut browser, path, &named(&world, "alice", "2"), more).await;
         assert_eq!(page.status, StatusCode::FORBIDDEN, "{path}");
     }
 }
@@ -472,7 +473,7 @@ async fn helpdesk_actions_send_notifications_according_to_policy() {
         ("/helpdesk/unlock", "The helpdesk unlocked self-service for you"),
         ("/helpdesk/passcode", "The helpdesk assigned you a temporary access code"),
         ("/helpdesk/reset", "The helpdesk reset your password"),
-        ("/helpdesk/unlock-account", "The helpdesk unlocked your account"),
+        ("/helpdesk/unlock-account", "Your account was not locked"),
         ("/helpdesk/enable", "The helpdesk enabled your account"),
         ("/helpdesk/force-change", "You must change your password"),
         ("/helpdesk/enforce-update", "Please choose new security questions"),

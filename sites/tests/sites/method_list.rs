@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 mod ability;
+mod claims;
 pub(crate) mod contacts;
 mod drawn_users;
 pub(crate) mod first_password;
@@ -262,7 +263,7 @@ async fn the_helpdesk_verifies_callers_by_the_listed_methods() {
     edit_policy(&world, |policy| drop(policy.methods.as_mut().unwrap().offered.remove(1)));
     assert!(!offers_app().await);
     let helpdesk = find(&mut hilda(&world).await, "alice").await;
-    assert!(helpdesk.html.contains("<dt>Methods</dt><dd>Not registered</dd>"), "{}", helpdesk.html);
+    assert!(helpdesk.html.contains("methods are not enough for this policy"), "{}", helpdesk.html);
 }
 
 #[tokio::test]

@@ -132,10 +132,10 @@ async fn a_code_confirms_the_address_that_it_went_to_and_no_other() {
     let mut other = browser.clone();
     let page = browser.post(STEP, &[("other", "on")]).await;
     assert_eq!(page.heading(), "Register a private email address");
-    let page = browser.post(STEP, &[("address", OWN)]).await;
-    assert!(page.html.contains("You can request another one in 1 minute."), "{}", page.html);
-    world.clock.forward(Span::seconds(30));
+    assert!(browser.post(STEP, &[("address", "ann@home")]).await.html.contains("aria-invalid"));
     browser.post(STEP, &[("address", OWN)]).await;
+    let page = browser.post(STEP, &SEND).await;
+    assert!(page.html.contains("You can request another one in 1 minute."), "{}", page.html);
     let code = codes(&world, OWN, MANAGE).remove(0);
     let page = other.post(STEP, &[("code", &code)]).await;
     assert!(page.html.contains("This code is incorrect"), "{}", page.html);
@@ -348,7 +348,8 @@ async fn an_address_that_is_replaced_hears_of_it_whatever_was_turned_off_before(
     world.consensus.apply(Action::TurnOffNotifications { subject, events }).unwrap();
 
     register_address(&world, "alice", PASSWORD, "thief@far.example").await;
-    let emails = letters(&world).into_iter().filter(|email| email.subject == CHANGED);
+    let emails =
+        letters(&world).into_iter().filter(|email| email.subject == "Your private email address was changed");
     assert_eq!(
         emails.map(|email| email.to.to_string()).filter(|to| to != AT_WORK).collect::<Vec<_>>(),
         [OWN]

@@ -47,6 +47,8 @@ pub enum Viewport {
     Laptop,
     /// 390 by 844.
     Phone,
+    /// 390 by 660: what the bars of a browser leave of that.
+    PhoneWithBars,
     /// 320 by 640.
     SmallPhone,
     /// 640 by 480: the window of a client at a logon screen.
@@ -373,6 +375,7 @@ impl Browser {
             Viewport::Desktop => (1280, 900, false),
             Viewport::Laptop => (1280, 800, false),
             Viewport::Phone => (390, 844, true),
+            Viewport::PhoneWithBars => (390, 660, true),
             Viewport::SmallPhone => (320, 640, true),
             Viewport::LogonScreen => (640, 480, false),
         };

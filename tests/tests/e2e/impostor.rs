@@ -1,7 +1,7 @@
 //! The recommended safeguards in Chromium, through HAProxy, on a real domain: an approval, a call that a passkey confirms, and an
 //! objection. The leader dies in the middle of each.
 
-mod install;
+pub(crate) mod install;
 
 use crate::World;
 use crate::factors::{ADDED, CODE_PAGE, OVERVIEW, app_code, reset_to, use_passkey};
@@ -38,7 +38,7 @@ async fn press(browser: &Browser, button: &str, then: &str) {
     browser.wait_for_text(then).await.unwrap();
 }
 
-async fn first_sign_in(browser: &Browser, url: &str, name: &str, passcode: &str) {
+pub(crate) async fn first_sign_in(browser: &Browser, url: &str, name: &str, passcode: &str) {
     browser.open(url).await.unwrap();
     send(
         browser,
@@ -227,14 +227,14 @@ impl Scenario {
         look(&self.browser, "objection-done").await;
         self.enter_passcode(&passcode, "The user name or the code is incorrect").await;
         start_task(&self.browser, &self.site, "forgot-password", "alice").await;
-        pass_passkey(&self.browser, "This method is suspended").await;
+        pass_passkey(&self.browser, "Self-service is locked because").await;
         assert!(self.binds("alice", FORGOTTEN).await);
         assert!(self.email("ada", "was reported").await.contains("Alice Test"));
 
         self.operator.open(&link).await.unwrap();
         press(&self.operator, "Block password resets for my account", "a report was already made").await;
         self.find("alice").await;
-        self.operator.wait_for_text("These methods are suspended").await.unwrap();
+        self.operator.wait_for_text("may still be able to sign in with the present password").await.unwrap();
         look(&self.operator, "objection-helpdesk").await;
     }
 }

@@ -43,6 +43,7 @@ mod mail;
 mod mail_code;
 mod mirror;
 mod mirror_churn;
+mod next_step;
 mod offline;
 mod openapi;
 mod openid;

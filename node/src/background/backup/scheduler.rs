@@ -84,7 +84,8 @@ impl BackupScheduler {
         {
             return;
         }
-        let alerts = alerts::prepare(&self.ports, &Actor::Realm, NEW_KEY_ALERT, "").await;
+        let alerts =
+            alerts::prepare(&self.ports, alerts::Author::Other(&Actor::Realm), NEW_KEY_ALERT, "").await;
         if let Err(error) = backup_key::create(&self.ports, Actor::Realm, alerts).await {
             tracing::error!(%error, "cannot replace the lost key for backups");
             sleep(KEY_RETRY_DELAY).await;

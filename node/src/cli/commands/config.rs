@@ -16,6 +16,8 @@ use crate::cli::args::{
 };
 use crate::cli::client::LocalClient;
 use http::{Method, header};
+use passquorum_domain::config::daily_time::DailyTime;
+use passquorum_domain::config::schedule::Schedule;
 use serde_json::{Value, json};
 
 pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError> {
@@ -82,15 +84,13 @@ fn print_written(output: &OutputArgs, file: &std::path::Path) -> Result<(), CliE
 async fn set(
     SetConfigArgs { output, key, value, plan, comment }: &SetConfigArgs,
 ) -> Result<CliExitCode, CliError> {
-    let value = serde_json::from_str(value).unwrap_or_else(|_| json!(value));
-    let patch = key.rsplit('.').fold(value, |inner, name| json!({ name: inner })).to_string().into_bytes();
     let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let config = fetch(output, None).await?;
+    let value = serde_json::from_str(value)
+        .unwrap_or_else(|_| json!(with_realm_zone(&config, key, value).as_ref().unwrap_or(value)));
+    let patch = key.rsplit('.').fold(value, |inner, name| json!({ name: inner })).to_string().into_bytes();
     // What is saved must be what was planned.
-    let revision = fetch(output, None)
-        .await?
-        .get("revision")
-        .map(|revision| format!("\"{revision}\""))
-        .unwrap_or_default();
+    let revision = config.get("revision").map(|revision| format!("\"{revision}\"")).unwrap_or_default();
     let comment: String =
         form_urlencoded::byte_serialize(comment.as_deref().unwrap_or_default().as_bytes()).collect();
     let force = if plan.force.force { "&force=true" } else { "" };
@@ -105,6 +105,15 @@ async fn set(
         return Ok(exit);
     }
     plan::print_saved(&serde_json::from_slice(send(false).await?.body())?, "", output.json)
+}
+
+/// A task's time that is typed without a zone is in the realm's. The API would read it as UTC.
+fn with_realm_zone(config: &Value, key: &str, typed: &str) -> Option<String> {
+    if key != "general.daily_tasks" && !key.starts_with("general.schedules.") {
+        return None;
+    }
+    let start = config.pointer("/general/daily_tasks")?.as_str()?.parse::<DailyTime>().ok()?;
+    Some(Schedule::parse_typed(typed, start.zone()).ok()?.to_string())
 }
 
 async fn import(

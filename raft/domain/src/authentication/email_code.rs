@@ -93,6 +93,11 @@ impl EmailCode {
         Ok(Self { first_at: previous.first_at, count: previous.count.saturating_add(1), ..fresh })
     }
 
+    /// Lets the second code of a window follow the first at once.
+    pub(crate) fn without_first_pause(self) -> Self {
+        if self.count == 1 { Self { made_at: Timestamp(0), ..self } } else { self }
+    }
+
     /// Whether `secret` matches and the code is still valid at `at`. Compares in constant time.
     pub(crate) fn matches(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same =

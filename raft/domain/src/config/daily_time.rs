@@ -34,12 +34,17 @@ impl DailyTime {
         self.zone
     }
 
+    #[must_use]
+    pub fn with_zone(self, zone: ClockZone) -> Self {
+        Self { zone, ..self }
+    }
+
     /// The same time of day in a zone as [`ClockZone`] displays it. `None` if the zone is unknown.
     #[must_use]
     pub fn in_zone(self, name: &str) -> Option<Self> {
         let offset = || format!("00:00{}", name.strip_prefix("UTC")?).parse().ok().map(Self::zone);
         let zone = ClockZone::from_name(name).or_else(offset)?;
-        zone.is_known().then_some(Self { zone, ..self })
+        zone.is_known().then_some(self.with_zone(zone))
     }
 
     /// The latest occurrence of this time of day, up to `now`.

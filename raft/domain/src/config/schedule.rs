@@ -4,6 +4,7 @@
 //! Invariant: the weekday is taken on the time's clock. There are no hourly runs: the results of these tasks
 //! change by the day, and an operator can start a task at any time.
 
+use crate::config::clock_zone::ClockZone;
 use crate::config::daily_time::DailyTime;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -79,6 +80,26 @@ impl Schedule {
         self.at
     }
 
+    /// Reads what a person has typed. A time without a zone is on the realm's clock.
+    pub fn parse_typed(text: &str, zone: ClockZone) -> Result<Self, ParseScheduleError> {
+        let schedule: Self = text.parse()?;
+        let is_bare = text
+            .split_whitespace()
+            .next_back()
+            .is_some_and(|last| !last.contains(['+', '-']) && last.contains(':'));
+        Ok(Self { at: schedule.at.map(|at| if is_bare { at.with_zone(zone) } else { at }), ..schedule })
+    }
+
+    /// As pages show it: a time always names its zone.
+    #[must_use]
+    pub fn to_explicit(self) -> String {
+        if self.at.is_some_and(|at| at.zone() == ClockZone::UTC) {
+            format!("{self} UTC")
+        } else {
+            self.to_string()
+        }
+    }
+
     #[must_use]
     pub fn is_never(self) -> bool {
         self.days == 0
@@ -123,7 +144,7 @@ impl RunTimes {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "this is not a schedule; use mon-fri 07:00 Europe/Berlin, mon wed, 22:30 for UTC, 22:30+01:00, or never"
+    "this is not a schedule; use mon-fri 07:00, mon wed, 22:30 UTC, 22:30 Europe/Berlin, 22:30+01:00, or never"
 )]
 pub struct ParseScheduleError;
 
@@ -236,6 +257,22 @@ mod tests {
             ["", " ", "7:0", "07:00 mon", "07:00 08:00", "monday", "mon-", "-", "mon,tue", "mon never", "é"]
         {
             assert_eq!(bad.parse::<Schedule>(), Err(ParseScheduleError), "{bad}");
+        }
+    }
+
+    #[test]
+    fn a_typed_time_is_in_the_realms_zone_unless_it_names_another() {
+        let zone = ClockZone::from_name("Asia/Tokyo").unwrap();
+        for (typed, stored) in [
+            ("mon-fri 07:00 ", "mon-fri 07:00 Asia/Tokyo"),
+            ("mon-fri 07:00 UTC", "mon-fri 07:00"),
+            ("07:00-03:00", "07:00-03:00"),
+            ("07:00 Europe/Berlin", "07:00 Europe/Berlin"),
+            ("mon-fri", "mon-fri"),
+        ] {
+            let schedule = Schedule::parse_typed(typed, zone).unwrap();
+            assert_eq!(schedule.to_string(), stored);
+            assert_eq!(Schedule::parse_typed(&schedule.to_explicit(), zone), Ok(schedule));
         }
     }
 

@@ -57,6 +57,14 @@ impl EmailAddress {
     }
 }
 
+impl EmailAddress {
+    /// False for `erin@gmail`, which only a mail server of the same network could know.
+    #[must_use]
+    pub fn has_full_domain(&self) -> bool {
+        self.0.split_once('@').is_some_and(|(_, domain)| domain.contains('.'))
+    }
+}
+
 impl FromStr for EmailAddress {
     type Err = ParseEmailAddressError;
     /// Accepts the forms that need no quoting (RFC 5321 4.1.2, `Dot-string "@" Domain`).

@@ -130,6 +130,8 @@ named! {
         OnlyAlerted = "only_alerted",
         /// Present if an unlock clears an objection. It selects another text.
         ObjectionCleared = "objection_cleared",
+        /// Present if an unlock has found no lock. It selects another text.
+        NotLocked = "not_locked",
         /// Present if an invited user can register only with a passcode. It selects another text.
         NeedsPasscode = "needs_passcode",
         /// Present if an invited user has a method already. It selects another text.

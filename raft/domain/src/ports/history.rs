@@ -34,6 +34,13 @@ impl HistoryEntry {
     pub const LINK_PROOF: &str = "first-password link";
     pub const RESET_ELSEWHERE: &str = "password.reset-elsewhere";
     pub const VOUCHED_PROOF: &str = "code from a voucher";
+    /// The text of an unlock ends with this if there was no lock.
+    pub const NOT_LOCKED: &str = "the account was not locked";
+
+    #[must_use]
+    pub fn has_found_no_lock(&self) -> bool {
+        self.event == "account.unlock" && self.text.ends_with(Self::NOT_LOCKED)
+    }
 
     /// Whether the actor is the user's manager, who has decided a request for approval, or a voucher.
     #[must_use]

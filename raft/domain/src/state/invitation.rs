@@ -2,6 +2,7 @@
 //!
 //! Invariant: once an invitation was due, only an administrator restarts the period. So the record outlasts the need for it.
 
+use crate::config::clock_zone::ClockZone;
 use crate::policy::safeguards::Safeguards;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc::Date;
@@ -107,9 +108,11 @@ impl Invitation {
 
     /// The status in words for administrators.
     #[must_use]
-    pub fn describe(self) -> String {
+    pub fn describe(self, zone: ClockZone) -> String {
         match (self.status, self.sent_at) {
-            (InvitationStatus::Sent, Some(at)) => format!("Sent on {}", Date::from_timestamp(at)),
+            (InvitationStatus::Sent, Some(at)) => {
+                format!("Sent on {}", Date::from_timestamp(zone.to_local(at)))
+            }
             (InvitationStatus::Held, _) => "Held".to_owned(),
             (InvitationStatus::Unreachable, _) => "Unreachable".to_owned(),
             _ => "Not invited".to_owned(),

@@ -194,7 +194,14 @@ async fn build_code_page(
     let page = code_page::build(&context.with_progress(&progress), &factors).await?;
     let choice = choice_field(&others, &context.config().general.factors, &context.texts());
     let links = (!others.is_empty()).then_some(StepField { is_required: false, ..choice });
-    Ok(page.map(|page| page.with_fields(links)))
+    Ok(page.map(|mut page| {
+        // The other ways are equal, and must fit on a phone.
+        if links.is_some() && page.fields().any(|field| matches!(field.input, InputKind::Text { .. })) {
+            page.title = context.texts().text("confirm-title");
+            page.text.clear();
+        }
+        page.with_fields(links)
+    }))
 }
 
 /// The methods that the visitor can choose from now.

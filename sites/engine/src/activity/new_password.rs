@@ -21,6 +21,8 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
+pub(crate) const PASSWORD_IS_MANAGED: MessageKey = MessageKey("password-is-managed");
+
 /// Reads the new password. Returns none unless it is valid and its confirmation matches.
 pub fn parse(form: &FormData, problems: &mut FieldErrors) -> Option<Password> {
     let new = problems.check("new", form.password("new"));
@@ -61,7 +63,7 @@ pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), App
         return Ok(());
     }
     // No listing shows this, so only these failures tell of users who have lost their reset by it.
-    Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("password-is-managed")))
+    Err(AppError::new(ErrorCode::Forbidden).with_message(PASSWORD_IS_MANAGED))
 }
 
 /// Whether the rules may differ between the users of one management policy.

@@ -255,10 +255,11 @@ fn parse_address(input: &str) -> Result<EmailAddress, MessageKey> {
     if input.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
-    input.parse().map_err(|error| match error {
-        ParseEmailAddressError::Malformed => text::NOT_AN_ADDRESS,
-        ParseEmailAddressError::InternationalDomain => text::INTERNATIONAL_DOMAIN,
-    })
+    match input.parse::<EmailAddress>() {
+        Ok(address) if address.has_full_domain() => Ok(address),
+        Ok(_) | Err(ParseEmailAddressError::Malformed) => Err(text::NOT_AN_ADDRESS),
+        Err(ParseEmailAddressError::InternationalDomain) => Err(text::INTERNATIONAL_DOMAIN),
+    }
 }
 
 async fn send_code(

@@ -23,6 +23,7 @@ use passquorum_domain::policy::workflow::ResetPassword;
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_offline::code::ResponseCode;
 use std::ops::ControlFlow;
 
@@ -268,6 +269,14 @@ fn with_offline_fields(
     let legend = Some(Legend::Heading(texts.text("offline-legend")));
     form.groups.push(StepFieldGroup { legend, fields: vec![computer_field, challenge_field] });
     form
+}
+
+/// Why a user with a passcode may register methods, but get no password after that.
+pub(super) async fn find_refusal_after_passcode(context: &RunContext<'_>) -> Option<Message> {
+    if !context.is_in_browser() || !context.has_passcode() || context.progress.link.is_some() {
+        return None;
+    }
+    check_allowed(context).await.err().filter(|error| error.code == ErrorCode::Forbidden)?.message
 }
 
 pub(super) async fn check_allowed(context: &RunContext<'_>) -> Result<(), AppError> {

@@ -5,15 +5,16 @@ use super::{ActivityHandler, PreviewContext, hooks};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::run::{
-    ActivityState, NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, prepare_change,
+    ActivityState, NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, UnlockOutcome,
+    prepare_unlock,
 };
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
 use passquorum_async_methods::async_methods;
+use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::UnlockAccount;
 use passquorum_domain::ports::logon_state::ExpectedState;
-use passquorum_domain::state::ticket::TicketKind;
 
 #[async_methods]
 impl ActivityHandler for UnlockAccount {
@@ -60,18 +61,27 @@ impl ActivityHandler for UnlockAccount {
         let directory = context.open_directory(&user).await?;
         // Unlock in any case: a server that did not answer may have a lock.
         let was_locked = directory.logon_state(&user, ExpectedState::default()).await?.status.locked;
-        let work = async move { directory.unlock(&user).await };
-        let to_result = if was_locked { TicketedOutcome::into_step_result } else { unchanged_result };
-        let ticketed = prepare_change(context, TicketKind::Unlock, work).await?;
-        hooks::execute_ticketed(context, ticketed, to_result).await
+        let ports = &context.app.ports;
+        let block = ports
+            .consensus
+            .local_state()
+            .locked_until(AttemptTarget::Password(context.subject()), ports.now());
+        let unlock = match (was_locked, block) {
+            (true, _) => UnlockOutcome::Unlocked,
+            (false, Some(_)) => UnlockOutcome::PasswordUnblocked,
+            (false, None) => UnlockOutcome::NotLocked,
+        };
+        let ticketed =
+            prepare_unlock(context, was_locked, async move { directory.unlock(&user).await }).await?;
+        hooks::execute_ticketed(context, ticketed, move |outcome| step_result(outcome, unlock)).await
     }
 }
 
-fn unchanged_result(outcome: TicketedOutcome) -> StepResult {
-    match outcome {
-        TicketedOutcome::Done(()) => StepResult::after_ticket(NextStep::Advance(StepCompletion::Unchanged)),
-        other => other.into_step_result(),
-    }
+fn step_result(outcome: TicketedOutcome, unlock: UnlockOutcome) -> StepResult {
+    let TicketedOutcome::Done(()) = outcome else { return outcome.into_step_result() };
+    let completion =
+        if unlock == UnlockOutcome::Unlocked { StepCompletion::Changed } else { StepCompletion::Unchanged };
+    StepResult { unlock: Some(unlock), ..StepResult::after_ticket(NextStep::Advance(completion)) }
 }
 
 fn build_form(texts: &Texts) -> StepForm {

@@ -34,7 +34,10 @@ pub(crate) const OUTSIDE: FailureTerm = FailureTerm("step refused outside", Mess
 pub(crate) const REGISTRATION: FailureTerm =
     FailureTerm("first registration by password refused", MessageKey("cause-registration"));
 
-const TERMS: [FailureTerm; 20] = [
+pub(crate) const MANAGED: FailureTerm =
+    FailureTerm("user cannot change password", MessageKey("cause-managed"));
+
+const TERMS: [FailureTerm; 21] = [
     PASSWORD,
     QUESTIONS,
     EMAIL_CODE,
@@ -55,6 +58,7 @@ const TERMS: [FailureTerm; 20] = [
     TOO_FEW,
     OUTSIDE,
     REGISTRATION,
+    MANAGED,
 ];
 
 pub(crate) struct FailureDetail {

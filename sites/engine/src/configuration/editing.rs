@@ -4,7 +4,7 @@
 use super::judgement::Judgement;
 use super::plan::{ChangePlan, PLAN_FRESHNESS, ProblemFormatter};
 use super::{directory_names, history, scripts, sealed_passwords, tracking, webhook_paths};
-use crate::audit::note::seal_with_facts;
+use crate::audit::note::{AuditNote, seal_with_facts};
 use crate::error::AppError;
 use crate::locale::realm_texts;
 use crate::notify::{alerts, promise};
@@ -285,16 +285,24 @@ impl ValidatedEdit {
     /// Commits the change. The audit records the note and a summary of the change.
     pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, EditError> {
         let effect = history::summarize_change(&self.current, &self.change);
-        let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
+        let summary = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let roles = history::describe_role_changes(&self.current, &self.next);
-        let detail = Some(seal_with_facts(ports, &note, roles.as_deref()).map_err(AppError::from)?);
+        let detail = Some(seal_with_facts(ports, &summary, roles.as_deref()).map_err(AppError::from)?);
         let sender = [&self.next, &*self.current].into_iter().find(|config| config.general.email.is_some());
         let harms =
             if sender.is_some() { self.judge(ports, COMMIT_FRESHNESS).await.warnings } else { Vec::new() };
         let mut emails = PromisedEmails::default();
         if let Some(sender) = sender.filter(|_| !harms.is_empty()) {
             let recipients = alerts::recipients(ports, &self.current, &self.next).await;
-            emails = alerts::compose(ports, sender, &recipients, &actor, &harms.join("\n\n"), &note);
+            let (author, comment) = match actor.person().and(AuditNote(note).split_author()) {
+                Some((comment, name)) => (alerts::Author::Named(name), comment),
+                None => (alerts::Author::Other(&actor), note),
+            };
+            let revision = self.current.revision.0.saturating_add(1);
+            let place =
+                format!("{comment}\nThe configuration's history shows each setting of revision {revision}.");
+            emails =
+                alerts::compose(ports, sender, &recipients, author, &harms.join("\n\n"), place.trim_start());
         }
         let action = Action::change_config(self.current.revision, self.change);
         match promise::commit(ports, &actor, action, detail, emails).await {

@@ -124,7 +124,13 @@ pub async fn finalise(
     } else {
         let text = format!("The upgrade is finalised.\n\n{}", response.notes.join("\n\n"));
         // The raise is a command of the previous level, which carries no email.
-        let emails = alerts::prepare(ports, actor, &text, &format!("revision {}", response.revision)).await;
+        let emails = alerts::prepare(
+            ports,
+            alerts::Author::Other(actor),
+            &text,
+            &format!("revision {}", response.revision),
+        )
+        .await;
         promise::queue(ports, actor, emails).await;
     }
     Ok(response)

@@ -102,6 +102,11 @@ impl ChangePlan {
             );
         }
         notes.extend(save_warnings::unused_rule_notes(current, next));
+        if !has_failed_listing {
+            notes.extend(
+                registration_notices::count_invitations(ports, current, next, PLAN_FRESHNESS).boxed().await,
+            );
+        }
         notes.extend(unlikely_values::network_ranges(current, next));
         notes.extend(retention_note(ports, current, next).await);
         notes.extend(outdated_translations::describe(current, next));

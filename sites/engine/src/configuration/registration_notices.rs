@@ -2,10 +2,14 @@
 
 use super::merged_warnings::MergedWarnings;
 use crate::locale::text::format_utc;
+use crate::ports::Ports;
+use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
+use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::daily_task::TaskPlan;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 const WARNING_PERIOD: Span = Span::days(14);
@@ -62,16 +66,52 @@ pub(super) fn period_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<
 
 /// The form turns invitations on by itself when a policy stops offering questions.
 pub(super) fn invitation_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let begins = |policy: &&ManagementPolicy| {
-        policy.enforcement.registration.is_some()
-            && current.policy(policy.id).is_some_and(|before| before.enforcement.registration.is_none())
-    };
     let mut warnings = MergedWarnings::default();
-    for policy in next.policies.iter().filter(begins) {
+    for policy in next.policies.iter().filter(|policy| begins_inviting(current, policy)) {
         warnings.add(
             "This turns on invitations by email to unregistered users",
             &format!("policy {}", policy.name),
         );
     }
     warnings.into_sentences()
+}
+
+fn begins_inviting(current: &RealmConfig, policy: &ManagementPolicy) -> bool {
+    policy.enforcement.registration.is_some()
+        && current.policy(policy.id).is_some_and(|before| before.enforcement.registration.is_none())
+}
+
+/// How many emails the first run will send. Only the run finds out who has no address.
+pub(super) async fn count_invitations(
+    ports: &Ports,
+    current: &RealmConfig,
+    next: &RealmConfig,
+    freshness: Freshness,
+) -> Option<String> {
+    next.policies.iter().find(|policy| begins_inviting(current, policy))?;
+    let survey = UserSurvey::read(ports, next, |_| true, freshness).await.require_all().ok()?;
+    let settled = ports.now().minus(TaskPlan::MIN_ACCOUNT_AGE);
+    let (mut due, mut too_new) = (0_u64, 0_u64);
+    let add = |user: SurveyedUser<'_>| {
+        let is_invited = user.reset.as_ref().is_some_and(|SurveyedReset { rules, ability, .. }| {
+            let mut exceptions = rules.policy.enforcement.registration.iter().flat_map(|rule| &rule.except);
+            begins_inviting(current, rules.policy)
+                && ability.gap().is_some()
+                && ability.lasting_obstacle().is_none()
+                && !exceptions.any(|role| user.is_member(role))
+        });
+        let count = if user.account.created.is_some_and(|created| created > settled) {
+            &mut too_new
+        } else {
+            &mut due
+        };
+        *count += u64::from(is_invited && !user.account.status.is_closed());
+    };
+    survey.for_each(ports, add).await.ok()?;
+    let later =
+        (too_new > 0).then(|| format!(" Accounts under an hour old, which wait for a later run: {too_new}."));
+    Some(format!(
+        "Users who get an invitation in the next run, if they have an address: {due}.{}",
+        later.unwrap_or_default()
+    ))
 }

@@ -175,7 +175,7 @@ pub async fn adopt(
                 format!("domain {}: {name} is {} instead of {}. {effect}", domain.alias, new.id, old.id);
             let detail = Some(ports.seal_detail(&note)?);
             let adoption = action(connection, &name, TrackingChange::Adopt(new));
-            let emails = alerts::prepare(ports, &actor, &effect, "").await;
+            let emails = alerts::prepare(ports, alerts::Author::Other(&actor), &effect, "").await;
             promise::commit(ports, &actor, adoption, detail, emails).await?;
             adopted.push(Adoption { name, effect });
         }

@@ -4,7 +4,7 @@ use super::{CODE_FIELD, LINK_PATH, LinkCode, NewAccount};
 use crate::app::App;
 use crate::error::field_errors::FieldErrors;
 use crate::error::{AppError, ConflictKind};
-use crate::locale::MessageKey;
+use crate::locale::{Message, MessageKey};
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{TextMessage, passcodes, send_text};
 use crate::notify::{self, EmailDraft, promise};
@@ -19,6 +19,7 @@ use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{GrantStep, PromisedEmails};
 use passquorum_domain::state::outcome::Rejection;
@@ -45,7 +46,7 @@ enum LinkDestination {
 pub struct LinkOptions {
     destination: LinkDestination,
     /// None for at once.
-    first_day: Option<Date>,
+    pub(crate) first_day: Option<Date>,
     language: Option<Language>,
 }
 
@@ -66,8 +67,10 @@ impl LinkOptions {
             }
             (to, _) if to.contains('@') => passquorum_text::read_pasted_name(to)
                 .parse()
+                .ok()
+                .filter(EmailAddress::has_full_domain)
                 .map(LinkDestination::Email)
-                .map_err(|_| MessageKey("link-not-an-email")),
+                .ok_or(MessageKey("link-not-an-email")),
             (_, None) => Err(MessageKey("link-not-an-email")),
             (to, Some(provider)) => PhoneNumber::for_provider(to, provider)
                 .map(|number| LinkDestination::Phone(Box::new(provider.clone()), number))
@@ -80,7 +83,18 @@ impl LinkOptions {
         Some(Self { destination: to?, first_day: day?, language })
     }
 
-    fn address(&self) -> String {
+    /// When the link begins to work. Fails if the account is no longer new by then.
+    pub(crate) fn start(
+        &self,
+        config: &RealmConfig,
+        new_until: Timestamp,
+        now: Timestamp,
+    ) -> Result<Timestamp, Message> {
+        let from = self.first_day.map_or(now, |day| config.general.daily_tasks.start_of_day(day).max(now));
+        if from < new_until { Ok(from) } else { Err(MessageKey("link-too-late").with("until", new_until)) }
+    }
+
+    pub(crate) fn address(&self) -> String {
         match &self.destination {
             LinkDestination::Email(address) => address.to_string(),
             LinkDestination::Phone(_, number) => number.canonical(),
@@ -132,14 +146,9 @@ pub async fn send_link(
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let account = NewAccount::check(ports, &state, user).await?.map_err(forbidden)?;
     let NewAccount { policy, ref record, subject, .. } = account;
-    notify::ensure_notifiable(
-        config,
-        policy,
-        policy.notices,
-        !notify::notice_addresses(ports, record, None).is_empty(),
-    )?;
-    let (from, until) = validity_period(config, &account, options.first_day, ports.now())?;
-
+    ensure_notifiable(ports, config, &account)?;
+    let from = options.start(config, account.new_until, ports.now()).map_err(AppError::bad_input)?;
+    let until = from.plus(Span::days(policy.first_password.valid_days.into())).min(account.new_until);
     // A repeated request gets the same link, and the same ids for its email or message.
     let hash_input = ("passquorum link", sender.request, subject, options.address(), options.first_day);
     let hash_input = serde_json::to_vec(&hash_input).map_err(AppError::internal)?;
@@ -209,17 +218,26 @@ async fn compose_notices(app: &App, account: &NewAccount<'_>) -> PromisedEmails 
         .await
 }
 
-fn validity_period(
+fn ensure_notifiable(ports: &Ports, config: &RealmConfig, account: &NewAccount<'_>) -> Result<(), AppError> {
+    let has_address = !notify::notice_addresses(ports, &account.record, None).is_empty();
+    notify::ensure_notifiable(config, account.policy, account.policy.notices, has_address)
+}
+
+/// Why a new account gets no link now, whatever the address.
+pub(crate) fn find_refusal(
+    ports: &Ports,
+    state: &RealmState,
     config: &RealmConfig,
     account: &NewAccount<'_>,
-    day: Option<Date>,
-    now: Timestamp,
-) -> Result<(Timestamp, Timestamp), AppError> {
-    let from = day.map_or(now, |day| config.general.daily_tasks.start_of_day(day).max(now));
-    if from >= account.new_until {
-        return Err(AppError::bad_input(MessageKey("link-too-late").with("until", account.new_until)));
-    }
-    Ok((from, from.plus(Span::days(account.policy.first_password.valid_days.into())).min(account.new_until)))
+) -> Option<AppError> {
+    let limit_end = state
+        .link_limit_end(account.subject, ports.now())
+        .filter(|_| account.policy.safeguards.limits_links());
+    ensure_notifiable(ports, config, account).err().or(limit_end.map(too_many_error))
+}
+
+fn too_many_error(until: Timestamp) -> AppError {
+    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-too-many").with("until", until))
 }
 
 /// Returns the validity that the realm holds, which is that of the first try if this is a repetition.
@@ -246,9 +264,7 @@ async fn store_link(
     )
     .await
     .map_err(|error| match (error.code, error.until) {
-        (ErrorCode::Locked, Some(until)) => {
-            AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-too-many").with("until", until))
-        }
+        (ErrorCode::Locked, Some(until)) => too_many_error(until),
         _ => error,
     })?;
     let state = ports

@@ -18,8 +18,8 @@ use super::lookup::NOT_SERVED;
 use super::operator::OperatorContext;
 use super::outcome::HelpdeskOutcome;
 use super::{
-    factor_verification, manual_verification, passcode, prepared_task, question_verification, ticket_number,
-    workflow,
+    factor_verification, manual_verification, passcode, prepared_task, question_verification, remove_method,
+    ticket_number, workflow,
 };
 use crate::app::App;
 use crate::error::AppError;
@@ -106,7 +106,30 @@ pub struct VerifyCallerRequest {
     #[serde(default)]
     tasks: Vec<HelpdeskTask>,
     #[serde(default)]
+    details: RequestDetails,
+    #[serde(default)]
     withdraw: Option<String>,
+}
+
+/// What the tasks of a request for approval depend on.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+struct RequestDetails {
+    to: Option<String>,
+    valid_from: Option<String>,
+    credentials: Vec<CredentialId>,
+    clear_objection: Option<bool>,
+}
+
+impl RequestDetails {
+    fn into_fields(self) -> impl Iterator<Item = (String, String)> {
+        let keeps = (self.clear_objection == Some(false)).then(|| "keep".to_owned());
+        let credentials = self.credentials.into_iter().map(|id| (remove_method::FIELD, Some(id.to_string())));
+        [(RECIPIENT_FIELD, self.to), (VALID_FROM_FIELD, self.valid_from), ("objection", keeps)]
+            .into_iter()
+            .chain(credentials)
+            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
+    }
 }
 
 /// A single task.
@@ -184,7 +207,7 @@ impl TaskFields {
             .with_field(RECIPIENT_FIELD, to)
             .with_field(VALID_FROM_FIELD, valid_from)
             .with_field("objection", (clear_objection == Some(true)).then(|| "clear".to_owned()))
-            .with_field("credential", credential.map(|id| id.to_string()))
+            .with_field(remove_method::FIELD, credential.map(|id| id.to_string()))
     }
 }
 
@@ -265,17 +288,20 @@ pub async fn verify_caller(
         fields,
         reason,
         tasks,
+        details,
         withdraw,
     } = request;
     let tasks = tasks.into_iter().map(|task| (approval_request::task_field(task), "on".to_owned()));
-    let form = FormData::from(answers.into_iter().chain(fields).chain(tasks).collect::<Vec<_>>())
-        .with_field(factor_verification::METHOD_FIELD, method)
-        .with_field(factor_verification::RUN_FIELD, run)
-        .with_field(manual_verification::REASON_FIELD, reason)
-        .with_field(NUMBER_FIELD, by_number.then(|| "on".to_owned()))
-        .with_field(approval_request::WITHDRAW_FIELD, withdraw)
-        .with_field("day", day.map(|day| day.to_string()))
-        .with_field("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
+    let form = FormData::from(
+        answers.into_iter().chain(fields).chain(tasks).chain(details.into_fields()).collect::<Vec<_>>(),
+    )
+    .with_field(factor_verification::METHOD_FIELD, method)
+    .with_field(factor_verification::RUN_FIELD, run)
+    .with_field(manual_verification::REASON_FIELD, reason)
+    .with_field(NUMBER_FIELD, by_number.then(|| "on".to_owned()))
+    .with_field(approval_request::WITHDRAW_FIELD, withdraw)
+    .with_field("day", day.map(|day| day.to_string()))
+    .with_field("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
     let (context, form) = open_session_with_user(app, visitor, &session, person, ticket, form).await?;
     outcome_json(&context, question_verification::verify(&context, &form).await)
 }

@@ -1,14 +1,17 @@
 //! An operator asks a second person to approve tasks for a caller, and uses the approval.
 
 use super::operator::OperatorContext;
-use super::outcome::{HelpdeskOutcome, TaskReport};
+use super::outcome::{HelpdeskOutcome, TaskReport, had_no_effect};
 use super::person_status::PersonStatus;
+use super::prepared_task::PreparedTask;
 use super::staff_approvers::{ApproverSearch, StaffApprover};
-use crate::approvals::{self, ApprovalDetails};
+use super::{link, remove_method};
+use crate::approvals::{self, ApprovalDetails, ApprovalTerms};
 use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
-use crate::locale::text::task_label;
+use crate::first_password::sending::RECIPIENT_FIELD;
+
 use crate::locale::{Message, MessageKey};
 use crate::methods::{credential_kind, grants};
 use crate::notify::{self, EmailDraft};
@@ -31,13 +34,13 @@ use std::collections::BTreeSet;
 /// The field with the id of a request that its operator withdraws.
 pub(super) const WITHDRAW_FIELD: &str = "withdraw";
 
-pub(super) fn task_field(task: HelpdeskTask) -> String {
+pub fn task_field(task: HelpdeskTask) -> String {
     format!("task-{}", task.as_str())
 }
 
 impl PersonStatus {
     /// The tasks that a request may name. A workflow needs all of its tasks, also those that would change nothing.
-    pub(super) fn approvable_tasks(&self) -> Vec<HelpdeskTask> {
+    pub fn approvable_tasks(&self) -> Vec<HelpdeskTask> {
         let is_approvable = |task: &HelpdeskTask| {
             let mut workflows = self.policy.helpdesk.workflows.iter();
             let clears_objection = *task == HelpdeskTask::UnlockProfile && self.has_clearable_objection();
@@ -51,9 +54,81 @@ impl PersonStatus {
             .collect()
     }
 
-    /// The field and the label of each.
-    pub fn approval_choices(&self) -> Vec<(String, MessageKey)> {
-        self.approvable_tasks().into_iter().map(|task| (task_field(task), task_label(task))).collect()
+    pub(super) fn approved_terms(&self) -> Option<&ApprovalTerms> {
+        self.approval.as_ref().filter(|approval| approval.is_approved()).map(|approval| &approval.terms)
+    }
+
+    /// The approved act in words, if it leaves the operator nothing to enter.
+    pub fn approved_act(&self, task: HelpdeskTask) -> Option<&Message> {
+        let terms = self.approved_terms()?;
+        let is_exact = match task {
+            HelpdeskTask::SendFirstPasswordLink => terms.to.is_some(),
+            HelpdeskTask::RemoveMethod => !terms.methods.is_empty(),
+            _ => false,
+        };
+        self.approval.as_ref()?.acts.iter().find(|(other, _)| is_exact && *other == task).map(|(_, act)| act)
+    }
+
+    /// Whether an approval to unlock self-service would be one to clear the objection.
+    pub fn may_request_clearing(&self) -> bool {
+        self.has_clearable_objection() && self.check_allowed(HelpdeskTask::UnlockProfile, None).is_ok()
+    }
+}
+
+/// Reads what the tasks depend on, and checks it as the tasks will. Below feature level 12 a program may leave it out.
+fn parse_terms(
+    context: &OperatorContext,
+    form: &FormData,
+    user: &PersonStatus,
+    tasks: &BTreeSet<HelpdeskTask>,
+    problems: &mut FieldErrors,
+) -> ApprovalTerms {
+    let ports = &context.app.ports;
+    let needs =
+        |task, field| tasks.contains(&task) && (ports.has_safe_defaults() || form.text(field).is_some());
+    let mut terms = ApprovalTerms::default();
+    if needs(HelpdeskTask::SendFirstPasswordLink, RECIPIENT_FIELD)
+        && let Some(link) = link::parse_options(form, user, ports.now(), problems)
+    {
+        (terms.to, terms.valid_from) = (Some(link.address()), link.first_day);
+    }
+    if needs(HelpdeskTask::RemoveMethod, remove_method::FIELD) {
+        terms.methods = remove_method::parse_selection(form, user);
+        terms.methods.credentials.retain(|id| user.credentials.iter().any(|credential| credential.id == *id));
+        if terms.methods.is_empty() && user.is_applicable(HelpdeskTask::RemoveMethod) {
+            problems.add(remove_method::FIELD, MessageKey("lost-method-choose"));
+        }
+    }
+    terms.clear_objection = tasks.contains(&HelpdeskTask::UnlockProfile)
+        && user.may_request_clearing()
+        && form.text("objection") != Some("keep");
+    terms
+}
+
+/// Fails if the operator has an approval, and it is for another act.
+pub(super) fn check_covered(
+    context: &OperatorContext,
+    user: &PersonStatus,
+    act: &PreparedTask,
+) -> Result<(), AppError> {
+    let Some(terms) = user.approved_terms() else { return Ok(()) };
+    let may_be_vague = !context.app.ports.has_safe_defaults();
+    let is_covered = match act {
+        PreparedTask::SendLink(link) => match &terms.to {
+            Some(to) => *to == link.address() && terms.valid_from == link.first_day,
+            None => may_be_vague,
+        },
+        PreparedTask::RemoveMethod(methods) => {
+            *methods == terms.methods || (may_be_vague && terms.methods.is_empty())
+        }
+        PreparedTask::ClearObjection => terms.clear_objection || may_be_vague,
+        PreparedTask::UnlockProfile => !terms.clear_objection,
+        _ => true,
+    };
+    if is_covered {
+        Ok(())
+    } else {
+        Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("approval-not-covered")))
     }
 }
 
@@ -69,11 +144,13 @@ pub(super) async fn request(
     }
     let is_chosen = |task: &HelpdeskTask| form.text(&task_field(*task)).is_some();
     let tasks: BTreeSet<_> = user.approvable_tasks().into_iter().filter(is_chosen).collect();
+    let mut problems = FieldErrors::default();
     if tasks.is_empty() {
-        let mut problems = FieldErrors::default();
         problems.add("", MessageKey("approval-choose"));
-        let entered = vec![("reason", reason)];
-        return Ok((user, TaskReport { entered, ..TaskReport::rejected(ErrorCode::BadInput, problems) }));
+    }
+    let terms = parse_terms(context, form, &user, &tasks, &mut problems);
+    if !problems.is_empty() {
+        return Ok((user, TaskReport::rejected(ErrorCode::BadInput, problems)));
     }
     let (manager_subject, manager) = find_eligible_manager(context, &user).await?.unzip();
     if manager.is_none() && !user.policy.safeguards.approvers.contains(&ApproverKind::Staff) {
@@ -87,7 +164,8 @@ pub(super) async fn request(
     let search = ApproverSearch::new(context, &user);
     let staff = search.find_in_time().await;
     let task_names: Vec<_> = tasks.iter().map(ToString::to_string).collect();
-    let note = format!("{}: {}; {reason}", context.audit_note(&user), task_names.join(", "));
+    let mut note = format!("{}: {}; {reason}", context.audit_note(&user), task_names.join(", "));
+    note.extend(terms.to.iter().map(|to| format!("; to {to}")));
     let details = ApprovalDetails {
         user: user.record.user.clone(),
         logon_name: user.name.clone(),
@@ -96,6 +174,8 @@ pub(super) async fn request(
         manager: manager.map(|manager| manager.record.display_name),
         reason,
         staff: staff.iter().flatten().map(StaffApprover::name).collect(),
+        terms,
+        replaced: user.other_request.clone().map(|other| (other.requester, other.operator)),
     };
     let id = ApprovalId(random_uuid(&*ports.entropy));
     let request = ApprovalRequest {
@@ -189,10 +269,7 @@ pub(super) async fn use_for(
     let Some(approval) = user.approval.as_ref().filter(|_| user.is_approved()) else { return work.await };
     commit(context, user, ApprovalChange::Use(approval.id, task)).await?;
     let result = work.await;
-    let had_no_effect = result.as_ref().is_err_and(|error| {
-        matches!(error.code, ErrorCode::PasswordPolicy | ErrorCode::DirectoryUnreachable)
-    });
-    if had_no_effect
+    if result.as_ref().is_err_and(had_no_effect)
         && let Err(error) = commit(context, user, ApprovalChange::Restore(approval.id, task)).await
     {
         tracing::warn!(failure = %error, "a failed task has used its approval; the operator must ask again");

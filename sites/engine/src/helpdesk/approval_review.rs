@@ -52,10 +52,10 @@ pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingAppr
         let Some(policy) = state.approval_policy(approval, kind) else { continue };
         if staff.site == Site::Admin || may_help(&member, is_realm_operator, policy).await? {
             pending.push(PendingApproval::new(
+                ports,
                 approval,
                 ApprovalDetails::open(ports, approval)?,
                 &state,
-                ports.now(),
             ));
         }
     }
@@ -96,14 +96,18 @@ pub(super) async fn decide(
     approval.decide(ports, staff.actor(), &staff.display_name, approver, decision).await
 }
 
-/// Decides by the form of a page, and returns the notice for it.
-pub async fn submit(ports: &Ports, staff: &StaffSession, form: &FormData) -> Result<MessageKey, AppError> {
-    let (decision, notice) = match form.text("decision") {
-        Some("approve") => (ApprovalDecision::Approve, MessageKey("approval-granted")),
-        Some("deny") => (ApprovalDecision::Deny, MessageKey("approval-denied")),
+/// Decides by the form of a page.
+pub async fn submit(
+    ports: &Ports,
+    staff: &StaffSession,
+    form: &FormData,
+) -> Result<ApprovalDecision, AppError> {
+    let decision = match form.text("decision") {
+        Some("approve") => ApprovalDecision::Approve,
+        Some("deny") => ApprovalDecision::Deny,
         _ => return Err(AppError::bad_input(MessageKey("form-not-whole"))),
     };
     let id = form.text("id").and_then(|id| id.parse().ok()).ok_or_else(approvals::not_open)?;
     decide(ports, staff, id, decision).await?;
-    Ok(notice)
+    Ok(decision)
 }

@@ -1,8 +1,9 @@
-//! An operator's own request for approval, as the user's page and the API show it.
+//! An operator's own request for approval, or that of another operator, as the user's page and the API show it.
 
 use super::operator::OperatorContext;
-use crate::approvals::ApprovalDetails;
+use crate::approvals::{self, ApprovalDetails, ApprovalTerms};
 use crate::error::AppError;
+use crate::locale::{Message, MessageKey};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::approval::ApprovalStatus;
@@ -16,6 +17,14 @@ pub struct OwnApproval {
     state: OwnApprovalState,
     /// Those that are not used yet.
     pub(super) tasks: Vec<HelpdeskTask>,
+    /// Each of them in words.
+    #[serde(skip)]
+    pub acts: Vec<(HelpdeskTask, Message)>,
+    #[serde(rename = "details")]
+    pub(super) terms: ApprovalTerms,
+    /// The operator whose request it has replaced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaced: Option<String>,
     pub until: Timestamp,
     /// The name of the manager who can decide.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -59,8 +68,20 @@ impl OwnApproval {
             }
             ApprovalStatus::Granted(_) => OwnApprovalState::Approved,
         };
-        let ApprovalDetails { manager, staff, .. } = ApprovalDetails::open(ports, approval)?;
-        Ok(Some(Self { id: approval.request.id, state, tasks, until: approval.until, manager, staff }))
+        let ApprovalDetails { manager, staff, terms, replaced, .. } = ApprovalDetails::open(ports, approval)?;
+        let acts = tasks.iter().map(|task| (*task, terms.describe(*task, ports, realm, subject))).collect();
+        let replaced = replaced.map(|(_, name)| name);
+        Ok(Some(Self {
+            id: approval.request.id,
+            state,
+            tasks,
+            acts,
+            terms,
+            replaced,
+            until: approval.until,
+            manager,
+            staff,
+        }))
     }
 
     pub fn is_pending(&self) -> bool {
@@ -69,6 +90,43 @@ impl OwnApproval {
 
     pub fn is_approved(&self) -> bool {
         self.state == OwnApprovalState::Approved
+    }
+}
+
+/// The open request of another operator. A user has at most one request, so a new one replaces it.
+#[derive(Clone, Serialize)]
+pub struct OtherRequest {
+    #[serde(skip)]
+    pub(super) requester: KeyedHash,
+    pub(super) operator: String,
+    has_replaced_yours: bool,
+}
+
+impl OtherRequest {
+    pub(super) fn find(
+        context: &OperatorContext,
+        realm: &RealmState,
+        subject: KeyedHash,
+    ) -> Result<Option<Self>, AppError> {
+        let (ports, own) = (&context.app.ports, context.staff.subject);
+        let found = approvals::open_requests(realm, ports.now()).into_iter().find(|approval| {
+            let is_open =
+                approval.status != ApprovalStatus::Denied && approval.unused_tasks().next().is_some();
+            is_open && approval.request.subject == subject && approval.request.operator != own
+        });
+        let Some(approval) = found else { return Ok(None) };
+        let ApprovalDetails { operator, replaced, .. } = ApprovalDetails::open(ports, approval)?;
+        let has_replaced_yours = replaced.is_some_and(|(earlier, _)| earlier == own);
+        Ok(Some(Self { requester: approval.request.operator, operator, has_replaced_yours }))
+    }
+
+    pub fn warning(&self) -> Message {
+        let key = if self.has_replaced_yours {
+            MessageKey("approval-replaced")
+        } else {
+            MessageKey("approval-other")
+        };
+        key.with("operator", &self.operator)
     }
 }
 

@@ -125,7 +125,8 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
     events.truncate(limit);
     remove_repeated_proofs(&mut events);
     let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
-    let mut names = OperatorNames::resolve(ports, &state, &entries, ports.personal_data()).await;
+    let mut names =
+        OperatorNames::resolve_display_names(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
     names.insert(user.subject, user.logon_name.to_owned());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.

@@ -1,6 +1,6 @@
-//! Finds a user for an operator, and checks before every task that the operator may do it.
+//! Finds a user for an operator, also again before every task.
 
-use super::approval_status::OwnApproval;
+use super::approval_status::{OtherRequest, OwnApproval};
 use super::call_status::CallStatus;
 use super::caller::CallerProfile;
 use super::objection::ObjectionStatus;
@@ -11,7 +11,7 @@ use crate::audit::audit_text;
 use crate::connected_systems;
 use crate::contacts::ContactStatus;
 use crate::error::AppError;
-use crate::first_password::NewAccount;
+use crate::first_password::{NewAccount, sending};
 use crate::locale::{MessageKey, text};
 use crate::methods::grants;
 use crate::methods::{calls, credentials, passcodes};
@@ -39,7 +39,6 @@ use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::WorkflowId;
 use std::sync::Arc;
 
 /// The user that an operator asks for.
@@ -149,7 +148,13 @@ async fn load_status(
         (false, true) => PersonRegistration::OtherMethods,
         (false, false) => PersonRegistration::NotRegistered,
     };
-    let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
+    let objection = ObjectionStatus::read(state, subject, record, &stored, passcode.is_some(), now);
+    let new_account = match policy.first_password.enabled {
+        true => NewAccount::check(ports, state, &record.user).await?.ok(),
+        false => None,
+    };
+    let link_refusal =
+        new_account.as_ref().and_then(|account| sending::find_refusal(ports, state, config, account));
     users::closed_account::check_readable(ports, record)?;
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let may_enforce_change = logon.enforces_change != Some(false);
@@ -183,7 +188,7 @@ async fn load_status(
         passcode_from: passcode.and_then(|passcode| passcode.valid_from),
         passcode_until: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
         link_validity: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
-        is_new: policy.first_password.enabled && NewAccount::check(ports, state, &record.user).await?.is_ok(),
+        new_until: new_account.map(|account| account.new_until),
         standing,
         is_own_account,
         operator: logon_name(config, &operator.first.record),
@@ -211,8 +216,11 @@ async fn load_status(
         call: CallStatus::read(context, state, policy, subject)?,
         call_declined_at: calls::find_recent_decline(state, subject, now),
         ticket_number: None,
-        passcode_refusal: None,
+        delivery_refusals: Vec::from_iter(
+            link_refusal.map(|error| (HelpdeskTask::SendFirstPasswordLink, error)),
+        ),
         approval: None,
+        other_request: None,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
         rules: None,
@@ -222,7 +230,11 @@ async fn load_status(
     };
     Box::pin(find_verification(context, state, &mut status)).await?;
     status.record.status = logon.status;
-    status.passcode_refusal = Box::pin(super::passcode::find_refusal(context, &status)).await;
+    let passcode_refusal = Box::pin(super::passcode::find_refusal(context, &status)).await;
+    status.delivery_refusals.extend(passcode_refusal.map(|error| (HelpdeskTask::AssignPasscode, error)));
+    if status.offers_manual_verification() && status.needs_approval() {
+        status.other_request = OtherRequest::find(context, state, subject)?;
+    }
     status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
     let mut workflow_ids = std::iter::once(None).chain(workflows);
@@ -327,17 +339,5 @@ impl OperatorContext {
     /// Looks the user up again after a task. If that fails, the operator still reads the result, beside the earlier status.
     pub async fn refresh_user(&self, form: &FormData, previous: PersonStatus) -> PersonStatus {
         self.resolve_user(form).await.unwrap_or(previous)
-    }
-
-    /// Finds the user whom the operator saw and checks that the operator may do this task now. Every task begins with this.
-    pub async fn authorize_task(
-        &self,
-        form: &FormData,
-        task: HelpdeskTask,
-        workflow_id: Option<WorkflowId>,
-    ) -> Result<PersonStatus, AppError> {
-        let user = self.resolve_user(form).await?;
-        user.authorize(task, workflow_id)?;
-        Ok(user)
     }
 }

@@ -4,7 +4,9 @@ use crate::locale::{Message, MessageKey};
 use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::profile_store::StoredProfile;
 use passquorum_domain::authentication::grant::MethodId;
+use passquorum_domain::directory::UserRecord;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
@@ -26,7 +28,10 @@ pub struct ObjectionStatus {
     #[serde(skip)]
     pub outside_methods: Vec<Message>,
     #[serde(skip)]
-    pub(super) is_clearable: bool,
+    pub is_clearable: bool,
+    /// Whether the password is known to have been replaced since.
+    #[serde(skip)]
+    pub has_new_password: bool,
 }
 
 fn outside_method_name(method: &MethodId) -> Option<Message> {
@@ -43,6 +48,7 @@ impl ObjectionStatus {
     pub(super) fn read(
         state: &RealmState,
         subject: KeyedHash,
+        record: &UserRecord,
         stored: &StoredProfile,
         has_valid_passcode: bool,
         now: Timestamp,
@@ -51,7 +57,15 @@ impl ObjectionStatus {
         let suspended = state.suspended_methods(subject);
         let disputed =
             state.credentials(subject).filter(|credential| suspended.contains(&(*credential).into()));
+        // A password that must be changed has no date.
+        let is_later_reset = |ticket: &Ticket| {
+            ticket.subject == subject
+                && ticket.kind == TicketKind::Reset
+                && matches!(ticket.state, TicketState::Closed { result: TicketResult::Done, at } if at >= objection.at)
+        };
         Some(Self {
+            has_new_password: record.password_set.is_some_and(|set| set > objection.at)
+                || state.tickets().any(is_later_reset),
             outside_methods: suspended.iter().filter_map(outside_method_name).collect(),
             is_clearable: state.has_open_objection(subject, now),
             at: objection.at,

@@ -34,8 +34,6 @@ pub struct TaskReport {
     pub code: Option<ErrorCode>,
     /// The sealed proof that the operator's browser or program has to send from now on.
     pub proof: Option<(SealedCookie, String)>,
-    /// What the operator typed into a form with problems, apart from secrets.
-    pub entered: Vec<(&'static str, String)>,
 }
 
 /// What the operator sees once, above all secrets.
@@ -94,6 +92,20 @@ impl TaskReport {
     pub fn rejected(code: ErrorCode, problems: FieldErrors) -> Self {
         Self { problems, code: Some(code), ..Self::default() }
     }
+}
+
+/// Whether a task that has failed like this has surely changed nothing. Any other failure counts as one that may have.
+pub(super) fn had_no_effect(error: &AppError) -> bool {
+    use ErrorCode::{BadInput, DirectoryRefused, DirectoryUnreachable, Forbidden, NoProfile, PasswordPolicy};
+    matches!(
+        error.code,
+        PasswordPolicy | DirectoryUnreachable | DirectoryRefused | Forbidden | BadInput | NoProfile
+    )
+}
+
+/// The failure of a task that has changed something already.
+pub(super) fn after_effect(error: AppError) -> AppError {
+    if had_no_effect(&error) { AppError::new(ErrorCode::UnknownOutcome).with_cause(error) } else { error }
 }
 
 pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Message>, texts: &Texts) -> Message {

@@ -30,12 +30,10 @@ impl PersonStatus {
         self.policy.safeguards.send_passcodes && !self.is_verified_by_number()
     }
 
-    /// Fails for a passcode that would not reach the user.
+    /// Fails for a passcode or a link that would not reach the user.
     pub(super) fn check_deliverable(&self, task: HelpdeskTask) -> Result<(), AppError> {
-        match &self.passcode_refusal {
-            Some(refusal) if task == HelpdeskTask::AssignPasscode => Err(refusal.clone()),
-            _ => Ok(()),
-        }
+        let refusal = self.delivery_refusals.iter().find(|(refused, _)| *refused == task);
+        refusal.map_or(Ok(()), |(_, error)| Err(error.clone()))
     }
 
     pub fn default_passcode_hours(&self) -> u64 {

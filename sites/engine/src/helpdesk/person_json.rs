@@ -1,7 +1,7 @@
 //! The status of a user as JSON for an operator's program. It holds what the Helpdesk page shows and no more, with texts in the operator's
 //! language.
 
-use super::approval_status::OwnApproval;
+use super::approval_status::{OtherRequest, OwnApproval};
 use super::caller::{self, CallerStatus};
 use super::caller_dialogue::CallerPrompt;
 use super::objection::ObjectionStatus;
@@ -84,6 +84,8 @@ struct CallerJson {
     approvable_tasks: Option<Vec<HelpdeskTask>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     approval: Option<OwnApproval>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    other_request: Option<OtherRequest>,
 }
 
 /// The state of the verification, with its questions.
@@ -268,6 +270,7 @@ impl PersonJson {
                 approvable_tasks: (user.offers_manual_verification() && user.needs_approval())
                     .then(|| user.approvable_tasks()),
                 approval: user.approval.clone(),
+                other_request: user.other_request.clone(),
             },
             tasks,
             workflows,
@@ -319,7 +322,6 @@ impl OutcomeJson {
     pub fn new(context: &OperatorContext, user: &PersonStatus, report: TaskReport) -> Self {
         let texts = &context.texts;
         let TaskReport {
-            entered: _,
             has_obstacle: _,
             notice,
             run,

@@ -1,6 +1,6 @@
 //! The status of a user for the helpdesk: their account, their security questions, their lock, and what the operator may do for them.
 
-use super::approval_status::OwnApproval;
+use super::approval_status::{OtherRequest, OwnApproval};
 use super::call_status::CallStatus;
 use super::caller;
 use super::caller::{CallerStatus, OperatorCallerPair};
@@ -88,8 +88,8 @@ pub struct PersonStatus {
     pub passcode_until: Option<Timestamp>,
     /// When a link for a first password begins and ends to work.
     pub link_validity: Option<(Timestamp, Timestamp)>,
-    /// Whether the account may get such a link.
-    pub is_new: bool,
+    /// Until when the account may get such a link.
+    pub(super) new_until: Option<Timestamp>,
     pub standing: UserStanding,
     /// Whether it is the operator's own account. A thief of their password must not help themselves.
     pub is_own_account: bool,
@@ -105,11 +105,12 @@ pub struct PersonStatus {
     pub(super) has_notice_address: bool,
     /// The operator's request, unless the caller is verified without it.
     pub approval: Option<OwnApproval>,
+    pub other_request: Option<OtherRequest>,
     pub(super) call: CallStatus,
     /// When the user answered "I did not call", if that was recent.
     pub call_declined_at: Option<Timestamp>,
-    /// Why a passcode that has to be emailed cannot be.
-    pub(super) passcode_refusal: Option<AppError>,
+    /// Why a passcode or a link cannot be sent.
+    pub(super) delivery_refusals: Vec<(HelpdeskTask, AppError)>,
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<MethodOption>,
     pub credentials: Vec<CredentialSummary>,
@@ -193,10 +194,15 @@ impl PersonStatus {
     pub fn authorize(&self, task: HelpdeskTask, workflow_id: Option<WorkflowId>) -> Result<(), AppError> {
         self.check_allowed(task, workflow_id)?;
         self.check_deliverable(task)?;
-        if self
-            .approval
-            .as_ref()
-            .is_some_and(|approval| approval.is_approved() && !approval.tasks.contains(&task))
+        // A workflow's unlock clears no objection.
+        let is_other_act = task == HelpdeskTask::UnlockProfile
+            && workflow_id.is_some()
+            && self.approved_terms().is_some_and(|terms| terms.clear_objection);
+        if is_other_act
+            || self
+                .approval
+                .as_ref()
+                .is_some_and(|approval| approval.is_approved() && !approval.tasks.contains(&task))
         {
             return forbidden(MessageKey("approval-not-covered"));
         }
@@ -218,10 +224,6 @@ impl PersonStatus {
         !self.is_privileged() && self.objection.as_ref().is_some_and(|objection| objection.is_clearable)
     }
 
-    pub fn offers_clearing(&self) -> bool {
-        self.has_clearable_objection() && self.authorize(HelpdeskTask::UnlockProfile, None).is_ok()
-    }
-
     pub fn is_locked_by_objection(&self) -> bool {
         self.objection.as_ref().is_some_and(|objection| objection.locked_until.is_some())
     }
@@ -231,6 +233,7 @@ impl PersonStatus {
         use PersonRegistration::{NotRegistered, OtherMethods, Outdated, Registered};
         let methods = |value| Some((MessageKey("user-methods"), value));
         match (self.policy.registers_questions(), self.registration) {
+            (false, NotRegistered) if !self.credentials.is_empty() => None,
             (_, NotRegistered)
                 if self.verdict.text == ResetVerdict::from(ResetObstacle::NotRegistered).text =>
             {
@@ -357,7 +360,12 @@ impl PersonStatus {
 
     /// A controller that the node does not ask may hold a lock, so the unlock has a button although none is seen.
     pub fn offers_button(&self, task: HelpdeskTask) -> bool {
-        (task == HelpdeskTask::UnlockAccount || self.is_effective(task)) && self.authorize(task, None).is_ok()
+        let stands_for_clearing = task == HelpdeskTask::UnlockProfile
+            && (self.has_clearable_objection()
+                || self.approved_terms().is_some_and(|terms| terms.clear_objection));
+        (task == HelpdeskTask::UnlockAccount || self.is_effective(task))
+            && !stands_for_clearing
+            && self.authorize(task, None).is_ok()
     }
 
     /// Why the directory may refuse the right password of an active account.
@@ -402,7 +410,7 @@ impl PersonStatus {
             HelpdeskTask::UnlockAccount => locked,
             HelpdeskTask::EnableAccount => disabled,
             HelpdeskTask::RemoveMethod => !self.credentials.is_empty() || !self.disputed_profile().is_empty(),
-            HelpdeskTask::SendFirstPasswordLink => self.is_new,
+            HelpdeskTask::SendFirstPasswordLink => self.new_until.is_some(),
         }
     }
 

@@ -10,14 +10,14 @@ use super::person_status::PersonStatus;
 use super::reset::{self, PreparedReset};
 use super::tasks::{self, TaskSubmission};
 use super::{link, remove_method};
+use crate::approvals::MethodSelection;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
-use crate::first_password::sending::{LinkOptions, RECIPIENT_FIELD, VALID_FROM_FIELD};
+use crate::first_password::sending::LinkOptions;
 use crate::locale::{Message, MessageKey};
 use crate::visitor::FormData;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::CredentialId;
 
 /// A task with its input.
 pub enum PreparedTask {
@@ -31,9 +31,7 @@ pub enum PreparedTask {
     ForceChange,
     UnlockAccount,
     EnableAccount,
-    RemoveMethod(Vec<CredentialId>),
-    /// Removes all that the user has objected to.
-    RemoveDisputed,
+    RemoveMethod(MethodSelection),
     SendLink(LinkOptions),
 }
 
@@ -70,12 +68,21 @@ impl PreparedTask {
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
-            HelpdeskTask::RemoveMethod if form.text("credential") == Some("disputed") => Self::RemoveDisputed,
             HelpdeskTask::RemoveMethod => {
-                Self::RemoveMethod(remove_method::parse_credential_ids(form, user)?)
+                let methods = remove_method::parse_selection(form, user);
+                // A workflow names none for a user who has none.
+                if methods.is_empty()
+                    && !user.credentials.is_empty()
+                    && form.text(remove_method::FIELD) != Some("disputed")
+                {
+                    return Err(AppError::bad_input(MessageKey("lost-method-choose")));
+                }
+                Self::RemoveMethod(methods)
             }
             HelpdeskTask::SendFirstPasswordLink => {
-                return Ok(link::parse_options(form, user, problems).map(Self::SendLink));
+                return Ok(
+                    link::parse_options(form, user, context.app.ports.now(), problems).map(Self::SendLink)
+                );
             }
         }))
     }
@@ -101,8 +108,7 @@ impl PreparedTask {
             Self::ForceChange => tasks::force_change(submission, secrets).await,
             Self::UnlockAccount => tasks::unlock_account(submission, secrets).await,
             Self::EnableAccount => tasks::enable_account(submission, secrets).await,
-            Self::RemoveDisputed => remove_method::remove_disputed(submission).await,
-            Self::RemoveMethod(ids) => remove_method::remove(submission, &ids).await,
+            Self::RemoveMethod(methods) => remove_method::remove(submission, &methods).await,
             Self::SendLink(options) => link::send(submission, options).await,
         }
     }
@@ -110,18 +116,19 @@ impl PreparedTask {
 
 /// Does a single task, outside a workflow.
 pub async fn run_task(context: &OperatorContext, form: &FormData, task: HelpdeskTask) -> HelpdeskOutcome {
-    let user = context.authorize_task(form, task, None).await?;
+    let user = context.resolve_user(form).await?;
+    let submission = TaskSubmission { context, user: &user, form_id: form.text("once").unwrap_or("") };
+    if let Err(refusal) = user.authorize(task, None) {
+        return Err(submission.explain_refusal(refusal).await);
+    }
     let mut problems = FieldErrors::default();
     let Some(prepared) = PreparedTask::from_form(task, context, form, &user, &mut problems).await? else {
         let code =
             if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
-        let entered = [RECIPIENT_FIELD, VALID_FROM_FIELD]
-            .map(|field| (field, form.text(field).unwrap_or("").to_owned()))
-            .into();
-        return Ok((user, TaskReport { entered, ..TaskReport::rejected(code, problems) }));
+        return Ok((user, TaskReport::rejected(code, problems)));
     };
+    approval_request::check_covered(context, &user, &prepared)?;
     let mut secrets = OneTimeSecrets::default();
-    let submission = TaskSubmission { context, user: &user, form_id: form.text("once").unwrap_or("") };
     let work = Box::pin(prepared.execute(&submission, &mut secrets));
     let result = approval_request::use_for(context, &user, task, work).await;
     let (notice, code) = match result {

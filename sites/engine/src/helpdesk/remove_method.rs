@@ -1,7 +1,9 @@
 //! *Remove method*: removes credentials of a user, such as the app on a lost phone. A repeated form finds them gone.
 
+use super::outcome::after_effect;
 use super::person_status::PersonStatus;
 use super::tasks::{TaskDescriptor, TaskSubmission};
+use crate::approvals::MethodSelection;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::methods::credential_changes;
@@ -13,32 +15,30 @@ use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::CredentialId;
 
+/// Each value is the id of a credential, `profile` for the suspended parts of the profile, or `disputed` for all that is suspended.
+pub(super) const FIELD: &str = "credential";
+
 impl PersonStatus {
     pub fn is_last_credential(&self, credential: &CredentialSummary) -> bool {
         credential.is_last_usable(&self.credentials)
     }
 }
 
-/// The credential that the form names. A workflow names none for a user who has none.
-pub(super) fn parse_credential_ids(
-    form: &FormData,
-    user: &PersonStatus,
-) -> Result<Vec<CredentialId>, AppError> {
-    match form.text("credential").and_then(|id| id.parse::<CredentialId>().ok()) {
-        None if !user.credentials.is_empty() => Err(AppError::bad_input(MessageKey("lost-method-choose"))),
-        id => Ok(id.into_iter().collect()),
+/// The methods that the form names, or else those of the approval.
+pub(super) fn parse_selection(form: &FormData, user: &PersonStatus) -> MethodSelection {
+    if form.text(FIELD).is_none() {
+        return user.approved_terms().map(|terms| terms.methods.clone()).unwrap_or_default();
     }
-}
-
-pub(super) async fn remove_disputed(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    let ids: Vec<_> = submission.user.disputed_credentials().map(|credential| credential.id).collect();
-    let message = remove(submission, &ids).await?;
-    let disputed = submission.user.disputed_profile();
-    if disputed.is_empty() {
-        return Ok(message);
+    let mut selection = MethodSelection::default();
+    for (_, value) in form.iter().filter(|(name, _)| *name == FIELD) {
+        selection.credentials.extend(value.parse::<CredentialId>());
+        selection.credentials.extend(
+            user.disputed_credentials().filter(|_| value == "disputed").map(|credential| credential.id),
+        );
+        selection.disputed_profile |=
+            ["disputed", "profile"].contains(&value) && !user.disputed_profile().is_empty();
     }
-    remove_from_profile(submission, disputed).await?;
-    Ok(MessageKey("objection-removed").into())
+    selection
 }
 
 async fn remove_from_profile(
@@ -63,7 +63,7 @@ async fn remove_from_profile(
 
 pub(super) async fn remove(
     submission: &TaskSubmission<'_>,
-    ids: &[CredentialId],
+    methods: &MethodSelection,
 ) -> Result<Message, AppError> {
     let TaskSubmission { context, user, .. } = submission;
     let owner = CredentialOwner {
@@ -76,11 +76,20 @@ pub(super) async fn remove(
     let note = context.audit_note(user);
     let mut permit = context.permit()?;
     permit.methods.clone_from(&user.basis.user.methods);
+    let explain = |error, removed: &[_]| if removed.is_empty() { error } else { after_effect(error) };
     let mut removed = Vec::new();
-    for credential in user.credentials.iter().filter(|credential| ids.contains(&credential.id)) {
-        if credential_changes::remove_and_notify(ports, &permit, &owner, credential, &note).await? {
+    for credential in
+        user.credentials.iter().filter(|credential| methods.credentials.contains(&credential.id))
+    {
+        let removal = credential_changes::remove_and_notify(ports, &permit, &owner, credential, &note).await;
+        if removal.map_err(|error| explain(error, &removed))? {
             removed.push(credential);
         }
+    }
+    let disputed = user.disputed_profile();
+    if methods.disputed_profile && !disputed.is_empty() {
+        remove_from_profile(submission, disputed).await.map_err(|error| explain(error, &removed))?;
+        return Ok(MessageKey("objection-removed").into());
     }
     Ok(Message::from(match removed.as_slice() {
         [] => MessageKey("lost-method-gone"),

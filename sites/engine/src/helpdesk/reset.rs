@@ -4,7 +4,7 @@
 //! A refusal for the history tells an operator that they have guessed a password of the user. So it is audited, and limited.
 
 use super::operator::OperatorContext;
-use super::outcome::{OneTimeSecrets, join_sentences};
+use super::outcome::{OneTimeSecrets, after_effect, join_sentences};
 use super::person_status::PersonStatus;
 use super::tasks::{TaskDescriptor, TaskSubmission, UNCONFIRMED};
 use crate::activity::new_password;
@@ -98,6 +98,9 @@ impl PreparedReset {
         let Some(new_password) = new else { return Ok(None) };
         let accepted = if is_generated || matches!(offline, Some(PreparedResponse::Repeated(_))) {
             Some(AcceptedPassword::default())
+        } else if has_too_many_guesses(context, user).await? {
+            problems.add("new", MessageKey("reset-too-many-guesses"));
+            None
         } else {
             rules
                 .validate(&context.app, &new_password, None, Some(context.texts.language()), problems)
@@ -154,9 +157,7 @@ pub(crate) async fn reset_password(
     };
     // Unlocking the account is a task of its own.
     let options = ResetOptions { unlock: false, must_change };
-    if !is_generated {
-        check_guess_limit(submission).await?;
-    }
+
     let reuse = accepted.reuse_refusal();
     let generated = is_generated.then(|| Zeroizing::new(new_password.expose().to_owned()));
     let task = "Helpdesk: reset password";
@@ -204,7 +205,7 @@ pub(crate) async fn reset_password(
     }
     secrets.password = generated;
     secrets.systems = system_reports(submission, main_ticket, is_temporary).await;
-    secrets.response = response.transpose()?.flatten().map(spell);
+    secrets.response = response.transpose().map_err(after_effect)?.flatten().map(spell);
     Ok(describe_result(submission, is_temporary, secrets).await)
 }
 
@@ -273,16 +274,12 @@ async fn system_reports(
     reports
 }
 
-/// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
-async fn check_guess_limit(
-    TaskSubmission { context, user, .. }: &TaskSubmission<'_>,
-) -> Result<(), AppError> {
-    let state = context.app.ports.current_state().await?;
-    let now = context.app.ports.now();
-    if state.live_events(Some(user.subject), EventKind::PasswordRefused, now).count() < MAX_GUESSES {
-        return Ok(());
-    }
-    Err(AppError::new(ErrorCode::PasswordPolicy).with_message(MessageKey("reset-too-many-guesses")))
+/// Whether operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
+async fn has_too_many_guesses(context: &OperatorContext, user: &PersonStatus) -> Result<bool, AppError> {
+    let ports = &context.app.ports;
+    let refused =
+        ports.current_state().await?.live_events(Some(user.subject), EventKind::PasswordRefused, ports.now());
+    Ok(refused.count() >= MAX_GUESSES)
 }
 
 async fn record_reuse(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {

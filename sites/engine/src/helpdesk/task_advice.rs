@@ -14,9 +14,9 @@ impl PersonStatus {
             Some(ResetObstacle::Expired) => return None,
             _ if self.record.status.locked => HelpdeskTask::UnlockAccount,
             // Unlocking first would let an impostor use their methods.
-            _ if self.is_locked_by_objection() => return None,
+            _ if self.is_locked_by_objection() || self.has_clearable_objection() => return None,
             _ if self.any_lock_until.is_some() => HelpdeskTask::UnlockProfile,
-            _ if self.is_new => HelpdeskTask::SendFirstPasswordLink,
+            _ if self.new_until.is_some() => HelpdeskTask::SendFirstPasswordLink,
             Some(ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods) => HelpdeskTask::AssignPasscode,
             _ if !self.methods_off.is_empty() => HelpdeskTask::AssignPasscode,
             _ => return None,

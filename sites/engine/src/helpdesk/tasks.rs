@@ -226,6 +226,7 @@ impl TaskSubmission<'_> {
     ) -> Result<(TicketId, TicketFuture<T>), AppError> {
         let TaskDescriptor { kind, task, template } = descriptor;
         let Self { context, user, .. } = self;
+        let finds_no_lock = kind == TicketKind::Unlock && !user.record.status.locked;
         let notification = TaskNotification::for_helpdesk_task(
             &user.config,
             &user.policy,
@@ -248,6 +249,7 @@ impl TaskSubmission<'_> {
             .reduce(|cause, methods| format!("{cause}, {methods}"));
         let change =
             TicketedChange { methods, notification, ..self.ticketed_change(kind, context.audit_note(user))? };
+        let change = if finds_no_lock { change.without_lock() } else { change };
         let ports = context.app.ports.clone();
         Ok((change.ticket, Box::pin(async move { execute_with_ticket(&ports, change, work).await })))
     }
@@ -304,6 +306,12 @@ impl TaskSubmission<'_> {
             notification: None,
             run: None,
         })
+    }
+
+    /// A form that has used its approval up is refused as a repetition.
+    pub(super) async fn explain_refusal(&self, refusal: AppError) -> AppError {
+        let conflict = self.explain_conflict(AppError::new(ErrorCode::TicketUsed)).await;
+        if conflict.conflict == Some(ConflictKind::Repeated) { conflict } else { refusal }
     }
 
     /// Adds whether the form was refused as a repetition, or because of another change.

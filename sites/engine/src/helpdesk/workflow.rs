@@ -75,7 +75,10 @@ pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOut
     let mut prepared_tasks = Vec::new();
     for task in ordered_tasks(&workflow) {
         let prepared = PreparedTask::from_form(task, context, form, &user, &mut problems).await?;
-        prepared_tasks.extend(prepared.map(|prepared| (task, prepared)));
+        if let Some(prepared) = prepared {
+            approval_request::check_covered(context, &user, &prepared)?;
+            prepared_tasks.push((task, prepared));
+        }
     }
     if !problems.is_empty() {
         return Ok((user, TaskReport::rejected(code, problems)));
@@ -171,7 +174,9 @@ async fn run_tasks(
             // Each task has a ticket of its own, derived from that of the workflow.
             let form_id = format!("{ticket} {}", task.as_str());
             let execution = async {
-                let user = context.authorize_task(form, task, Some(id)).await?;
+                let user = context.resolve_user(form).await?;
+                user.authorize(task, Some(id))?;
+                approval_request::check_covered(context, &user, &prepared)?;
                 if !user.is_applicable(task) {
                     return Ok((StepStatus::NothingToDo, MessageKey("workflow-nothing").into()));
                 }

@@ -225,6 +225,11 @@ pub fn render_email(
         EmailTemplate::PasscodeAssigned if values.contains(EmailParameter::Voucher) => {
             Some("passcode-vouched")
         }
+        EmailTemplate::AccountUnlocked | EmailTemplate::HelpdeskUnlocked
+            if values.contains(EmailParameter::NotLocked) =>
+        {
+            Some("account-not-locked")
+        }
         EmailTemplate::LockLifted if values.contains(EmailParameter::ObjectionCleared) => {
             Some("report-cleared")
         }

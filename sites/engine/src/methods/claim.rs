@@ -3,7 +3,7 @@
 use super::MethodOutcome;
 use super::exchanges::ExchangeRunner;
 use super::recovered_codes;
-use super::suspension::METHOD_SUSPENDED;
+use super::suspension::{self, METHOD_SUSPENDED};
 use crate::app::App;
 use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, failure, limits};
 use crate::error::AppError;
@@ -13,7 +13,7 @@ use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::credential::{CredentialKind, CredentialUse};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::lockout::LockoutSettings;
-use passquorum_domain::authentication::method_attempt::GuessableMethod;
+use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::state::RealmState;
@@ -251,7 +251,13 @@ impl<'a> IdentityClaim<'a> {
             return self.record_failure(&attempt, field, error_key, [term, cause]).await;
         };
         if state.is_suspended(self.subject, &MethodId::Credential(kind, id)) {
-            return self.record_failure(&attempt, field, METHOD_SUSPENDED, [term, failure::SUSPENDED]).await;
+            // It fails if this was the last attempt. Otherwise the number of those left would suggest another try.
+            self.record_failure(&attempt, field, METHOD_SUSPENDED, [term, failure::SUSPENDED]).await?;
+            let is_task = self.operator.is_none() && self.claimant.origin == AttemptOrigin::SelfService;
+            return match state.objection_lock_end(self.subject, ports.now()).filter(|_| is_task) {
+                Some(until) => Err(suspension::lock_error(until)),
+                None => Ok(MethodOutcome::rejected(field, METHOD_SUSPENDED)),
+            };
         }
         if let Some(user) = self.user.filter(|_| kind == CredentialKind::RecoveryCodes) {
             recovered_codes::judge(ports, self.config, user, self.subject).await?;

@@ -74,11 +74,15 @@ pub(super) async fn compose(
             uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
         ))
     };
+    let replaces_address = event == EmailTemplate::MethodAdded
+        && kind == CredentialKind::PrivateAddress
+        && ports.consensus.local_state().private_address(owner.subject).is_some();
+    let template = if replaces_address { EmailTemplate::PrivateAddressChanged } else { event };
     let mut emails = Vec::new();
     for to in recipient.addresses.iter().filter(|_| notices.user) {
         let id = derive_id(to, event)?;
         let draft = EmailDraft {
-            template: event,
+            template,
             policy: owner.policy.map(|policy| policy.id),
             language: owner.language,
             values: &values,

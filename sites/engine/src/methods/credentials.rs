@@ -109,10 +109,13 @@ impl CredentialSummary {
     }
 
     /// Its kind, and what distinguishes it from others of that kind.
+    pub fn full_name(&self) -> Message {
+        let (kind, name) = (Message::from(title(self.kind)), self.display_name());
+        if name == kind { kind } else { MessageKey("own-field").with("label", kind).with("what", name) }
+    }
+
     pub fn describe(&self, texts: &Texts) -> String {
-        let kind = texts.text(title(self.kind).0);
-        let name = texts.format(&self.display_name());
-        if name == kind { kind } else { format!("{kind}: {name}") }
+        texts.format(&self.full_name())
     }
 
     /// What distinguishes it from others of its kind.

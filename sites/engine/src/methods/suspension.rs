@@ -9,9 +9,15 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, PromisedEmails, TrustChange};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
 
 /// Only a visitor who has passed the method reads it.
 pub(crate) const METHOD_SUSPENDED: MessageKey = MessageKey("method-suspended");
+
+/// For a visitor who has passed a method during the lock of an objection.
+pub(crate) fn lock_error(until: Timestamp) -> AppError {
+    AppError::excused(MessageKey("objection-locked").with("until", until))
+}
 
 /// Ends the lock of the user's objection, and lets all suspended methods work again.
 pub(crate) async fn clear_objection(

@@ -1,6 +1,6 @@
 //! Emails administrators about harmful changes. No change fails because its email cannot be queued.
 
-use crate::audit::audit_text::describe_actor;
+use crate::audit::audit_text::actor_name;
 use crate::error::AppError;
 use crate::locale::email::render_security_alert;
 use crate::notify;
@@ -21,10 +21,17 @@ const MAX_MAILBOXES: usize = 10;
 const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(1));
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 
+/// Who has made a change. The audit knows a person only by a keyed hash, so their name comes with them.
+#[derive(Clone, Copy)]
+pub enum Author<'a> {
+    Named(&'a str),
+    Other(&'a Actor),
+}
+
 /// The alerts about a change that is not one of the configuration.
-pub async fn prepare(ports: &Ports, actor: &Actor, text: &str, note: &str) -> PromisedEmails {
+pub async fn prepare(ports: &Ports, author: Author<'_>, text: &str, note: &str) -> PromisedEmails {
     let Some(config) = ports.local_config() else { return PromisedEmails::default() };
-    compose(ports, &config, &addresses(ports, &config).await, actor, text, note)
+    compose(ports, &config, &addresses(ports, &config).await, author, text, note)
 }
 
 /// The addresses from before and after a change.
@@ -88,18 +95,17 @@ pub(crate) fn compose(
     ports: &Ports,
     config: &RealmConfig,
     recipients: &[EmailAddress],
-    actor: &Actor,
+    author: Author<'_>,
     text: &str,
     note: &str,
 ) -> PromisedEmails {
     let Some(settings) = &config.general.email else { return PromisedEmails::default() };
-    let mut author = describe_actor(actor);
-    if let Actor::ApiToken(id) = actor {
-        author.extend(ports.consensus.local_state().api_token(*id).map(|token| format!(" ({})", token.name)));
-    }
-    let ending =
-        if note.is_empty() { ".".to_owned() } else { format!(": {}", shorten(note, MAX_NOTE_CHARS)) };
-    let details = format!("{}\n\nChanged by {}{ending}", shorten(text, MAX_TEXT_CHARS), author);
+    let author = match author {
+        Author::Named(name) => name.to_owned(),
+        Author::Other(actor) => actor_name(&ports.consensus.local_state(), actor),
+    };
+    let ending = if note.is_empty() { String::new() } else { format!("\n{}", shorten(note, MAX_NOTE_CHARS)) };
+    let details = format!("{}\n\nChanged by: {author}{ending}", shorten(text, MAX_TEXT_CHARS));
     let seal = |to: &EmailAddress| {
         let rendered =
             render_security_alert(&config.general, settings, &details, &notify::common_parameters(ports));

@@ -190,6 +190,10 @@ impl TaskNotification {
         Self { methods, ..self }
     }
 
+    pub(crate) fn with_variant(self, variant: EmailParameter) -> Self {
+        Self { variant: Some((variant, String::new())), ..self }
+    }
+
     /// Saves reading the account if this request has read it already.
     pub(crate) fn with_record(self, record: Option<UserRecord>) -> Self {
         Self { record, ..self }

@@ -43,6 +43,15 @@ impl RunContext<'_> {
         Ok(state.allows_first_registration(&self.policy()?.safeguards, self.subject(), location, ports.now()))
     }
 
+    pub(crate) fn follows_method_list(&self) -> bool {
+        let previous =
+            self.progress.position.checked_sub(1).filter(|index| !self.progress.skipped.contains(index));
+        matches!(
+            previous.and_then(|index| self.run_config.activities().get(index)),
+            Some(Activity::RegisterMethods(_))
+        )
+    }
+
     pub(crate) fn can_start_registration(&self) -> bool {
         self.policy().is_ok_and(|policy| {
             policy
@@ -171,7 +180,9 @@ impl RunContext<'_> {
         let detail = failure::detail(&self.audit_note(), causes).seal(ports)?;
         let event = AuditEvent::NotServed(Site::SelfService);
         let action = Action::Record { event, subject: Some(self.subject()) };
-        ports.commit_with_detail(Actor::Anonymous, action, Some(detail)).await.map(drop)
+        // A reload adds no second record.
+        let request = self.progress.spend_request_id(ports, self.subject())?;
+        ports.commit_with_id(request, Actor::Anonymous, action, Some(detail)).await.map(drop)
     }
 
     pub(crate) async fn audit_location_refusal(&self, reason: failure::FailureTerm) -> Result<(), AppError> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::DeliveredPassword;
+use super::unlock::UnlockOutcome;
 use super::values::RunValues;
 use crate::attempt::AttemptIds;
 use crate::error::AppError;
@@ -147,6 +148,8 @@ pub struct RunProgress {
     /// A step that the workflow lacks, and its index.
     #[serde(default, rename = "ap", skip_serializing_if = "Option::is_none")]
     pub added_proof: Option<(usize, AddedProof)>,
+    #[serde(default, rename = "u", skip_serializing_if = "Option::is_none")]
+    pub unlock: Option<UnlockOutcome>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -263,6 +266,7 @@ impl RunProgress {
             name_key: None,
             password_doubted_until: None,
             added_proof: None,
+            unlock: None,
             delivered: None,
         }
     }

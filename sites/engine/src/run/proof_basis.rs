@@ -88,7 +88,7 @@ pub(crate) fn check_no_objection(context: &RunContext<'_>) -> Result<(), AppErro
     let uses_passcode =
         context.has_passcode() || matches!(context.activity(), Some(Activity::AuthenticateWithPasscode(_)));
     match context.run_config.user.objection_locked_until.filter(|_| !uses_passcode) {
-        Some(until) => Err(AppError::excused(MessageKey("objection-locked").with("until", until))),
+        Some(until) => Err(crate::methods::suspension::lock_error(until)),
         None => Ok(()),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::AddedProof;
 use super::progress::RunOutcome;
-use super::{ActivityState, RunValues};
+use super::{ActivityState, RunValues, UnlockOutcome};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use passquorum_domain::authentication::grant::MethodId;
@@ -22,6 +22,7 @@ pub struct StepResult {
     pub password_doubted_until: Option<Timestamp>,
     /// A proof that comes before this step.
     pub added_proof: Option<AddedProof>,
+    pub unlock: Option<UnlockOutcome>,
 }
 
 /// Where a run goes after a step.
@@ -58,6 +59,7 @@ impl StepResult {
             method: None,
             password_doubted_until: None,
             added_proof: None,
+            unlock: None,
         }
     }
 

@@ -15,7 +15,7 @@ use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::email::EmailAddress;
+use passquorum_domain::email::{EmailAddress, EmailParameter};
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
@@ -130,6 +130,15 @@ pub struct TicketedChange {
     pub run: Option<SessionId>,
 }
 
+impl TicketedChange {
+    /// Makes the record and the emails of an unlock say that there was no lock.
+    pub(crate) fn without_lock(self) -> Self {
+        let notification =
+            self.notification.map(|notification| notification.with_variant(EmailParameter::NotLocked));
+        Self { methods: Some(HistoryEntry::NOT_LOCKED.to_owned()), notification, ..self }
+    }
+}
+
 /// Work with its ticket. The ticket is opened when the future is first polled.
 pub type TicketFuture<T = (), E = DirectoryError> =
     BoxFuture<'static, Result<TicketedOutcome<T, E>, AppError>>;
@@ -143,7 +152,20 @@ pub async fn prepare_change<T: Send + 'static, E: HasErrorCode>(
     prepare_email_removal(context, None, kind, work).await
 }
 
-/// The same for work that removes a private email address. That address is notified too.
+pub async fn prepare_unlock(
+    context: &RunContext<'_>,
+    is_locked: bool,
+    work: impl Future<Output = Result<(), DirectoryError>> + Send + 'static,
+) -> Result<TicketFuture, AppError> {
+    let notification = context.prepare_notification(TicketKind::Unlock);
+    let change = TicketedChange {
+        notification,
+        ..change_for_run(context, TicketKind::Unlock, TicketPurpose::Change).await?
+    };
+    Ok(ticket_future(context, if is_locked { change } else { change.without_lock() }, work))
+}
+
+/// For work that removes a private email address. That address is notified too.
 pub async fn prepare_email_removal<T: Send + 'static, E: HasErrorCode>(
     context: &RunContext<'_>,
     removed_email: Option<EmailAddress>,

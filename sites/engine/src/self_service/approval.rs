@@ -71,6 +71,7 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
 pub(super) fn describe_decision(progress: &RunProgress, texts: &Texts, page: &mut EndPage) {
     let is_granted = progress.outcome == Some(RunOutcome::Done);
     page.title = texts.text("done-title-custom");
+    page.has_warning = !is_granted;
     page.text = vec![if is_granted { texts.text("approval-granted") } else { texts.text("approval-denied") }];
 }
 
@@ -86,7 +87,7 @@ async fn list(context: &RunContext<'_>) -> Result<Vec<PendingApproval>, AppError
         let details = ApprovalDetails::open(ports, approval)?;
         let Some(manager) = grants::find_manager(ports, &details.user).await? else { continue };
         if users::subject(ports, &manager.user)? == context.subject() {
-            pending.push(PendingApproval::new(approval, details, &state, ports.now()));
+            pending.push(PendingApproval::new(ports, approval, details, &state));
         }
     }
     Ok(pending)

@@ -2,7 +2,7 @@
 
 use super::outcome::EndPage;
 use crate::locale::MessageKey;
-use crate::run::{RunContext, describe_ability};
+use crate::run::{RunContext, UnlockOutcome, describe_ability};
 use crate::users::read_back;
 use passquorum_domain::policy::workflow::{Activity, RegistrationGoal};
 use passquorum_domain::ports::logon_state::ExpectedState;
@@ -46,6 +46,8 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
         page.has_warning = true;
         notes.push(MessageKey("unix-password-expired"));
     }
+    page.text
+        .splice(..0, context.progress.unlock.and_then(UnlockOutcome::note).map(|note| texts.text(note.0)));
     page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
 }
 

@@ -178,7 +178,7 @@ fn field_to_json(field: step_form::StepField) -> Result<FieldJson, Vec<String>> 
     Ok(FieldJson { name, label, input, secret: is_secret, required: is_required, value, hints })
 }
 
-fn button_to_json(StepButton { name, label }: StepButton, required: bool) -> FieldJson {
+fn button_to_json(StepButton { name, label, .. }: StepButton, required: bool) -> FieldJson {
     let value = String::new();
     let hints = Vec::new();
     FieldJson { name, label, input: InputKindJson::Button, secret: false, required, value, hints }

@@ -3,15 +3,17 @@
 use super::admission::check_location;
 use super::consent;
 use super::systems;
-use crate::activity::{self};
+use crate::activity::{self, new_password::PASSWORD_IS_MANAGED};
 use crate::app::App;
+use crate::attempt::failure;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::suspension::METHOD_SUSPENDED;
 use crate::ports::request_state;
 use crate::run::{
-    NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, proof_basis, update,
+    NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, UnlockOutcome,
+    proof_basis, update,
 };
 use crate::users;
 use crate::visitor::step_form::StepForm;
@@ -38,10 +40,24 @@ pub(crate) async fn show(
     if let Some(purpose) = context.pending_consent() {
         return consent::show(&context, purpose, form).await;
     }
-    if context.is_in_browser() && !context.is_anonymous() {
-        activity::check_password_step_ahead(&context).await?;
+    let page = async {
+        if context.is_in_browser() && !context.is_anonymous() {
+            activity::check_password_step_ahead(&context).await?;
+        }
+        activity::show(&context, require_activity(run_config, progress)?, form, texts).await
+    };
+    audit_managed_password(&context, page.await).await
+}
+
+/// The activities cannot record this refusal themselves, since dry runs and rehearsals use them too.
+async fn audit_managed_password<T>(
+    context: &RunContext<'_>,
+    result: Result<T, AppError>,
+) -> Result<T, AppError> {
+    if result.as_ref().is_err_and(|error| error.message == Some(PASSWORD_IS_MANAGED.into())) {
+        context.audit_refusal(&[failure::MANAGED]).await?;
     }
-    activity::show(&context, require_activity(run_config, progress)?, form, texts).await
+    result
 }
 
 /// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.
@@ -74,7 +90,7 @@ pub(crate) async fn submit(
     } else {
         activity::submit(&context, require_activity(run_config, progress)?, form).await
     };
-    let result = match submitted {
+    let result = match audit_managed_password(&context, submitted).await {
         Ok(StepResult { method: Some(method), .. }) if context.is_suspended(&method) => {
             let mut problems = FieldErrors::default();
             problems.add("", METHOD_SUSPENDED);
@@ -156,6 +172,7 @@ async fn apply_result(
     progress.password_doubted_until = progress.password_doubted_until.or(result.password_doubted_until);
     let index = progress.added_proof.map_or(progress.position, |(index, _)| index);
     progress.added_proof = result.added_proof.map(|proof| (index, proof)).or(progress.added_proof);
+    progress.unlock = result.unlock.or(progress.unlock);
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }
@@ -178,7 +195,9 @@ async fn apply_result(
                 StepCompletion::Changed | StepCompletion::Unchanged => {}
             }
             progress = advance(context, run_config, progress, visitor).await;
-            if matches!(completion, StepCompletion::Unchanged) {
+            let follows_needless_unlock = matches!(context.activity(), Some(Activity::RegisterMethods(_)))
+                && progress.unlock.is_some_and(|unlock| unlock != UnlockOutcome::Unlocked);
+            if matches!(completion, StepCompletion::Unchanged) || follows_needless_unlock {
                 progress.outcome = progress.outcome.map(|_| RunOutcome::Needless);
             }
         }

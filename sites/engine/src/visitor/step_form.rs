@@ -33,7 +33,7 @@ impl StepForm {
     pub const HELP_NOTE: &'static str = "help";
     /// The name of a note which explains a method that the user does not have.
     pub const UNUSED_METHOD: &'static str = "unused";
-    /// The choice of a method. If it is not required, a page shows its options as links.
+    /// The choice of a method. If it is not required, a page shows its options as buttons.
     pub const METHOD_FIELD: &'static str = "method";
 
     /// Whether it only shows the task's result.
@@ -440,10 +440,13 @@ pub struct StepButton {
     /// The field that the button sends with the form. Empty for none.
     pub name: String,
     pub label: String,
+    /// What it sends in place of `on`. Only a site sets it.
+    #[serde(skip)]
+    pub value: Option<String>,
 }
 
 impl StepButton {
     pub fn new(name: &str, label: String) -> Self {
-        Self { name: name.to_owned(), label }
+        Self { name: name.to_owned(), label, value: None }
     }
 }

@@ -6,6 +6,7 @@ use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::{EmailResult, EmailState};
 use passquorum_domain::projections::factors::passkey_url_finding;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
@@ -160,13 +161,23 @@ fn has_dns_name(url: &str) -> bool {
 fn invitations_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
     let has_server = config.general.email.is_some();
     let is_off = config.policies.iter().any(|policy| policy.enforcement.registration.is_none());
-    let is_done = !is_off && has_sent_email(state);
-    RolloutStep {
-        invites_at: (has_server && is_off).then_some(config.revision),
-        ..RolloutStep::new(
-            "Invitations",
-            is_done,
-            "Ask users by email to register, also those who join later.",
-        )
+    let mut step =
+        RolloutStep::new("Invitations", false, "Ask users by email to register, also those who join later.");
+    if is_off {
+        return RolloutStep { invites_at: has_server.then_some(config.revision), ..step };
     }
+    let tasks = state.tasks().filter(|(task, _)| matches!(task, DailyTask::Registration(_)));
+    let runs: Vec<_> =
+        tasks.filter_map(|(_, record)| record.run.as_ref()).filter(|run| run.ended_at.is_some()).collect();
+    let sent: u64 = runs.iter().map(|run| run.counted.people).sum();
+    let too_new: u64 = runs.iter().filter_map(|run| run.too_new).sum();
+    step.is_done = !runs.is_empty() && has_sent_email(state) && (sent > 0 || too_new == 0);
+    step.text = match (runs.is_empty(), too_new) {
+        (true, _) => "Invitations are on. Their first run has not ended yet.".to_owned(),
+        (false, 0) => format!("Invitations are on. Emails in the last run: {sent}."),
+        (false, _) => format!(
+            "Invitations are on. Emails in the last run: {sent}. Accounts under an hour old, which wait for a later run: {too_new}."
+        ),
+    };
+    step.with_link("View the daily tasks", "/admin/tasks")
 }

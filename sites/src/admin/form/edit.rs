@@ -5,6 +5,7 @@ use super::confirm;
 use super::fields::{EditStage, FormReader, SAVE_ANYWAY_FIELD, find_ineffective_inputs, refill};
 use super::inputs::{FormSection, InputControl, attach_problems, element_id};
 use super::review::ChangeReview;
+use super::review::labels::describe_problem;
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render_with_status};
@@ -106,7 +107,7 @@ impl UnsavedEdit {
     }
 
     fn list_problems(&self) -> String {
-        self.problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+        self.problems.iter().map(|problem| describe_problem(problem, None)).collect::<Vec<_>>().join("; ")
     }
 }
 

@@ -199,7 +199,19 @@ pub(crate) async fn copy_policy(
     edit_policy_list(&context, &id, "clone", form, move |config, index| {
         let mut copy = config.policies.get(index)?.clone();
         copy.id = PolicyId(random_uuid(&*entropy));
-        copy.name = format!("Copy of {}", copy.name).chars().take(100).collect();
+        let name = |number| {
+            let number = if number > 1 { format!(" {number}") } else { String::new() };
+            format!("Copy{number} of {}", copy.name)
+                .chars()
+                .take(100)
+                .collect::<String>()
+                .trim_end()
+                .to_owned()
+        };
+        let is_free = |name: &String| {
+            passquorum_text::find_by_name(config.policies.iter(), |policy| &policy.name, name).is_none()
+        };
+        copy.name = (1..=config.policies.len()).map(name).find(is_free)?;
         for scope in &mut copy.scope {
             scope.allowed_groups.clear();
             scope.allowed_ous.clear();

@@ -83,9 +83,9 @@ async fn each_thing_that_happened_is_one_sentence() {
     act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "3"), &[("how", "made")]).await;
     let expected = [
-        "EXAMPLE\\hilda set a new password",
-        "EXAMPLE\\hilda tried to set a new password, but it failed",
-        "EXAMPLE\\hilda unlocked self-service",
+        "Hilda Help set a new password",
+        "Hilda Help tried to set a new password, but it failed",
+        "Hilda Help unlocked self-service",
         "Security questions (incorrect): Locked after too many attempts",
         "Security questions (incorrect): 1 attempt left",
         "Security questions (incorrect): 2 attempts left",

@@ -115,7 +115,7 @@ pub(crate) async fn begin(world: &World, browser: &mut Browser, account: &str, m
 }
 
 pub(crate) async fn is_verified(browser: &mut Browser, account: &str) -> bool {
-    find(browser, account).await.html.contains("You have verified the caller")
+    find(browser, account).await.html.contains("This is valid until")
 }
 
 fn failures(world: &World) -> u32 {

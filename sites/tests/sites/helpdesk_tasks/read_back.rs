@@ -117,7 +117,7 @@ async fn a_disabled_account_gets_no_task_that_cannot_work() {
         let html = find(&mut browser, "alice").await.html;
         assert!(html.contains(cause) && !html.contains(&path), "{task}: {html}");
         let html = act(&mut browser, &path, &named(&world, "alice", "1"), &[("how", "made")]).await.html;
-        assert!(html.contains(cause) && html.contains("will not help"), "{task}: {html}");
+        assert!(html.contains(cause) && !html.contains("right role"), "{task}: {html}");
     }
 }
 

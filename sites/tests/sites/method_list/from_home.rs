@@ -332,11 +332,7 @@ async fn the_address_gets_notices_and_an_objection_suspends_it_until_it_is_remov
     browser.submit("/self-service/not-me", &[("link", link)]).await;
 
     let page = find(&mut hilda(&world).await, "alice").await;
-    assert!(
-        between(&page, "id=\"objection\"", "</section>").contains("Private email address"),
-        "{}",
-        page.html
-    );
+    assert!(between(&page, "Private email address: ", "</div>").contains("Suspended"), "{}", page.html);
     send_all(&world);
     let name = LoginName::parse("alice").unwrap();
     let passcode = assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1), None).await.unwrap();

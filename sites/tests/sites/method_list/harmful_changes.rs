@@ -225,7 +225,7 @@ async fn an_adoption_and_a_token_that_can_change_something_raise_the_alert() {
         let request = NewApiToken { name: "pipeline".into(), scopes: [scope].into(), life_seconds: None };
         let token =
             request.validate(&ApiScope::ALL.into(), &config(&world).general.factors.staff).ok().unwrap();
-        token.create(&ports, Actor::Realm, "Rita Root").await.unwrap();
+        token.create(&ports, Actor::Administrator(KeyedHash([4; 32])), "Rita Root").await.unwrap();
         let is_reported = letters(&world)
             .iter()
             .any(|email| email.text.contains("API token pipeline") && email.text.contains("Rita Root"));

@@ -214,13 +214,16 @@ async fn what_will_refuse_the_password_is_said_after_the_first_proof() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn other_methods_are_links_and_a_single_one_needs_no_choice() {
+async fn other_methods_stand_above_cancel_and_a_single_one_needs_no_choice() {
     let world = world(PolicyPreset::Standard);
     crate::services::play(&world);
     let listed = ["radius", "app"].map(|name| name.parse().unwrap());
     edit_policy(&world, |policy| policy.methods.as_mut().unwrap().offered = listed.into());
     let (mut browser, page) = forgot(&world, "alice").await;
-    assert!(page.takes("app") && page.html.contains("<button type=\"submit\" name=\"method\" value=\"0\""));
+    assert!(
+        page.takes("app")
+            && page.html.split(">Cancel<").next().unwrap().contains("name=\"method\" value=\"0\"")
+    );
     assert_eq!(browser.post(STEP, &[("code", "12"), ("method", "0")]).await.heading(), "Token");
     assert!(press(&mut browser, "other").await.takes("app"));
 

@@ -45,10 +45,10 @@ async fn no_cell_of_a_csv_file_begins_like_a_formula_whatever_the_separator() {
     assert_eq!(name, "attachment; filename=\"user-actions-2026-09-21-history-begins-2026-09-21.csv\"");
     let start = r#""2026-09-21 14:13:20","EXAMPLE\alice","Password reset: Done","success","The user","#;
     let rows = ["\"say \"\"Müller\"\",\n'+cmd\"", "\"a;'-2+3\"", "\" '@SUM(A1)\"", "\"'=1+1\""];
-    let head = "\u{feff}\"Time (UTC)\",\"User\",\"Action\",\"Result\",\"By\",\"Detail\"\r\n".to_owned();
+    let head = "\u{feff}\"Time (UTC)\",\"User\",\"Action\",\"Result\",\"By\",\"Detail\",\"User (display name)\",\"By (display name)\"\r\n".to_owned();
     assert_eq!(
         String::from_utf8(file).unwrap(),
-        head + &rows.map(|note| format!("{start}{note}\r\n")).concat()
+        head + &rows.map(|note| format!("{start}{note},\"Alice Ames\",\"\"\r\n")).concat()
     );
 }
 

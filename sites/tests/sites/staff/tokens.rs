@@ -74,7 +74,7 @@ async fn tokens_are_listed_with_who_made_them_and_revoked() {
     for id in [api, join] {
         let done = browser.submit(&revoke(id), &[]).await;
         assert_eq!(location(&done), "/admin/tokens?revoked=yes", "{}", done.html);
-        assert_eq!(browser.submit(&revoke(id), &[]).await.status, StatusCode::NOT_FOUND);
+        assert!(browser.post(&revoke(id), &[]).await.html.contains("was already revoked"));
     }
     let state = world.consensus.state();
     assert_eq!((state.api_tokens().count(), state.join_tokens().count()), (0, 0));

@@ -54,6 +54,7 @@ fn every_input_of_cookies_passes() {
     };
     let progress = RunProgress {
         added_proof: None,
+        unlock: None,
 
         run: Uuid::from_u128(1),
         expires,

@@ -105,6 +105,7 @@ fn max_size_progress() -> RunProgress {
             vouched: None,
         },
         added_proof: Some((12, passquorum_sites_engine::run::AddedProof::BeforeSpentCode)),
+        unlock: None,
         skipped: (0..12).collect(),
         values: RunValues::default(),
         // No run has both.

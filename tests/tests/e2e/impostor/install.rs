@@ -12,7 +12,7 @@ use tempfile::TempDir;
 const MANUAL: &str = include_str!("../../../../docs/install.md");
 
 /// A domain, and three nodes that do not know it yet.
-pub(super) async fn start_empty_world() -> World {
+pub(crate) async fn start_empty_world() -> World {
     let dir = TempDir::with_prefix("passquorum-e2e-").unwrap();
     let domain_dir = TempDir::with_prefix("passquorum-domain-").unwrap();
     let nodes = dir.path().join("realm");
@@ -22,7 +22,7 @@ pub(super) async fn start_empty_world() -> World {
 }
 
 /// Runs the commands with the names of the test domain. Returns the administrator's passcode.
-pub(super) async fn connect(world: &World) -> String {
+pub(crate) async fn connect(world: &World) -> String {
     let section = MANUAL.split_once("Connect Active Directory\n").unwrap().1;
     let block = section.split_once("```sh\n").unwrap().1.split_once("```").unwrap().0;
     let script = block
@@ -53,7 +53,7 @@ pub(super) async fn connect(world: &World) -> String {
 
 /// Adds what the manual leaves to the Admin site.
 /// Ivan becomes a second operator, and Alice becomes Bob's manager.
-pub(super) async fn add_helpdesk_and_email(world: &World, site: &str) -> SmtpServer {
+pub(crate) async fn add_helpdesk_and_email(world: &World, site: &str) -> SmtpServer {
     let group = format!("CN=SSPR-Helpdesk,OU=Svc,{BASE}");
     let changes = format!(
         "dn: {group}\nchangetype: modify\nadd: member\nmember: CN=ivan,OU=Outside,{BASE}\n\n\

@@ -33,7 +33,11 @@ impl ApplyContext<'_> {
         let NewEmailCode { subject, secret, life: lifetime, mail: email } = new;
         let previous =
             self.state.email_codes.get(&key).filter(|_| !planted::is_active(PlantedBug::EndlessCodes));
-        let code = EmailCode::issue(previous, secret, lifetime, self.at)
+        // A user who has proved who they are may correct a mistyped address at once.
+        let is_after_proof = key != subject && self.state.level.has_safe_defaults();
+        let previous =
+            previous.cloned().map(|code| if is_after_proof { code.without_first_pause() } else { code });
+        let code = EmailCode::issue(previous.as_ref(), secret, lifetime, self.at)
             .map_err(|until| Rejection::Locked { until })?;
         if !self.has_room_for_any_email() {
             return Err(Rejection::OutboxFull);

@@ -1,14 +1,15 @@
 //! The first page of *Register methods*: what the user has, with a button for each thing that they can do.
 
 use crate::activity::private_address::{ADDRESS_FIELD, address_field};
+use crate::activity::reset_password;
 use crate::error::AppError;
-use crate::locale::{MessageKey, Texts};
+use crate::locale::{Message, MessageKey, Texts};
 use crate::methods::credentials::CredentialSummary;
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::{REGISTRATION_FORM_KIND, credential_kind, credentials, passkey};
 use crate::profiles::profile_store;
 use crate::profiles::reset_ability::ResetAbility;
-use crate::run::{RunContext, describe_ability};
+use crate::run::{RunContext, UnlockOutcome, describe_ability};
 use crate::users::private_address::PrivateAddress;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
@@ -33,7 +34,9 @@ pub(super) struct MethodOverview<'s> {
     status: FactorStatus,
     may_have_lost_device: bool,
     password_follows: bool,
+    password_refusal: Option<Message>,
     has_just_added: bool,
+    unlock: Option<UnlockOutcome>,
     merges_pages: bool,
     pub(super) ability: Option<ResetAbility>,
 }
@@ -61,7 +64,9 @@ impl<'s> MethodOverview<'s> {
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
             password_follows: false,
+            password_refusal: None,
             has_just_added: false,
+            unlock: None,
             merges_pages: false,
             ability: None,
         }
@@ -87,6 +92,8 @@ impl<'s> MethodOverview<'s> {
             .remaining_activities()
             .iter()
             .any(|step| matches!(step, Activity::ResetPassword(_) | Activity::ChangePassword(_)));
+        let password_refusal =
+            if password_follows { reset_password::find_refusal_after_passcode(context).await } else { None };
         Ok(Self {
             settings,
             credentials,
@@ -100,7 +107,9 @@ impl<'s> MethodOverview<'s> {
             status,
             may_have_lost_device,
             password_follows,
+            password_refusal,
             has_just_added: context.progress.activity_state.credential_added,
+            unlock: context.progress.unlock,
             merges_pages: context.is_in_browser(),
             ability: None,
         })
@@ -245,10 +254,14 @@ impl<'s> MethodOverview<'s> {
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
             .with_buttons([StepButton::new("", finish_label)]);
         let has_lost_one = self.may_have_lost_device && !self.credentials.is_empty();
-        if self.has_just_added {
+        let success = self
+            .has_just_added
+            .then_some(MessageKey("methods-added"))
+            .or(self.unlock.map(UnlockOutcome::title));
+        if let Some(MessageKey(success)) = success {
             form = form.with_fields([StepField::new(
                 StepForm::SUCCESS_NOTE,
-                texts.text("methods-added"),
+                texts.text(success),
                 InputKind::Note,
             )]);
         } else if !has_lost_one {
@@ -270,9 +283,20 @@ impl<'s> MethodOverview<'s> {
             form.text.push(texts.text("methods-none-left").into());
         }
         if self.password_follows {
-            form.text.push(texts.text("methods-password-follows").into());
+            form.text.push(
+                texts
+                    .format(
+                        self.password_refusal
+                            .as_ref()
+                            .unwrap_or(&MessageKey("methods-password-follows").into()),
+                    )
+                    .into(),
+            );
         }
-        let offered = self.settings.offered.iter().filter(|method| self.is_offered(**method));
+        let offered =
+            self.settings.offered.iter().filter(|method| {
+                self.is_offered(**method) || self.credentials_for(**method).next().is_some()
+            });
         let groups = offered.map(|method| self.method_group(*method, may_change, &useful, texts));
         form.groups.extend(groups.filter(|group| may_change || !group.is_unused_method()));
         match self.accepted_passkeys {

@@ -96,7 +96,12 @@ impl<'a> AuditNote<'a> {
 
     /// The display name in a task without details, whose subject may be any text.
     pub fn author(self) -> Option<&'a str> {
-        Some(self.0.rsplit_once(BY)?.1)
+        Some(self.split_author()?.1)
+    }
+
+    /// The subject and the author of such a task.
+    pub fn split_author(self) -> Option<(&'a str, &'a str)> {
+        self.0.rsplit_once(BY)
     }
 
     pub fn requester(display_name: &str, logon_name: &str) -> String {

@@ -26,7 +26,14 @@ struct DecisionJson {
 
 #[derive(Serialize)]
 pub struct ApprovalsResponse {
-    requests: Vec<PendingApproval>,
+    requests: Vec<RequestJson>,
+}
+
+#[derive(Serialize)]
+struct RequestJson {
+    #[serde(flatten)]
+    request: PendingApproval,
+    actions: Vec<String>,
 }
 
 /// Decides the named request, if any, and lists those that still wait.
@@ -40,7 +47,10 @@ pub async fn review_approvals(
     if let Some(DecisionJson { id, decision }) = request.decide {
         approval_review::decide(&app.ports, &context.staff, id, decision).await.map_err(refuse)?;
     }
-    Ok(ApprovalsResponse {
-        requests: approval_review::list(&app.ports, &context.staff).await.map_err(refuse)?,
-    })
+    let pending = approval_review::list(&app.ports, &context.staff).await.map_err(refuse)?;
+    let to_json = |request: PendingApproval| RequestJson {
+        actions: request.acts.iter().map(|act| context.texts.format(act)).collect(),
+        request,
+    };
+    Ok(ApprovalsResponse { requests: pending.into_iter().map(to_json).collect() })
 }

@@ -7,6 +7,7 @@ use crate::methods::credentials;
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome, FlatRecord, Site};
 use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::error_code::ErrorCode;
 
 pub struct EventDescription {
     pub message: Message,
@@ -30,7 +31,9 @@ pub fn describe_entry(
     let event = flat.map(|flat| &flat.record.event);
     let role = if entry.is_by_manager() { MessageKey("who-manager") } else { role_label(&entry.actor) };
     let actor_name = names.actor_label(&entry.actor, role);
-    let message = describe_change(entry)
+    let has_no_account =
+        entry.event == "password.connected" && entry.text.contains(ErrorCode::NotFound.as_str());
+    let message = describe_change(entry, has_no_account)
         .or_else(|| describe_attempt(entry, flat, threshold))
         .map(|message| message.with("who", &actor_name));
     let message = message.or_else(|| describe_other(entry, event, &actor_name));
@@ -38,16 +41,21 @@ pub fn describe_entry(
         role,
         is_english: message.is_none(),
         message: message.unwrap_or_else(|| passquorum_reports::entry_text(entry).into()),
-        is_problem: matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
+        is_problem: !has_no_account && matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
         code: match event {
-            Some(AuditEvent::TicketClosed(_, TicketResult::Failed { code })) => Some(code.clone()),
+            Some(AuditEvent::TicketClosed(_, TicketResult::Failed { code })) if !has_no_account => {
+                Some(code.clone())
+            }
             _ => None,
         },
     }
 }
 
 /// A change under a ticket.
-fn describe_change(entry: &HistoryEntry) -> Option<Message> {
+fn describe_change(entry: &HistoryEntry, has_no_account: bool) -> Option<Message> {
+    if has_no_account {
+        return Some(MessageKey("did-find-no-account").into());
+    }
     let (success_key, task) = match entry.event.as_str() {
         "password.reset" => (MessageKey("did-reset"), MessageKey("to-reset")),
         "password.change" => (MessageKey("did-change"), MessageKey("to-change")),
@@ -65,6 +73,7 @@ fn describe_change(entry: &HistoryEntry) -> Option<Message> {
         _ => return None,
     };
     let sentence = match entry.outcome {
+        EventOutcome::Success if entry.has_found_no_lock() => MessageKey("did-find-no-lock"),
         EventOutcome::Success => success_key,
         EventOutcome::Started => MessageKey("did-begin"),
         EventOutcome::Failure => MessageKey("did-fail"),
@@ -127,6 +136,7 @@ fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: 
     let key = match (entry.event.as_str(), entry.outcome) {
         ("user.object", _) => MessageKey("did-object"),
         ("contact.object", _) => MessageKey("did-object-to-contact"),
+        ("objection.clear", _) => MessageKey("did-clear-objection"),
         ("attempt.lock", _) => MessageKey("did-lock"),
         ("attempt.unlock", _) => MessageKey("did-lift-lock"),
         ("passcode.assign", _) => MessageKey("did-assign-passcode"),
@@ -155,6 +165,8 @@ fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: 
         ("caller.approve", _) => MessageKey("did-approve"),
         ("caller.deny", _) => MessageKey("did-deny"),
         ("caller.use-approval", _) => MessageKey("did-use-approval"),
+        ("caller.withdraw", _) => MessageKey("did-withdraw-request"),
+        ("caller.restore-approval", _) => MessageKey("did-restore-approval"),
         ("profile.show", _) => MessageKey("did-see-answers"),
         ("profile.read", _) => MessageKey("did-refuse-profile"),
         ("profile.notifications", _) => MessageKey("did-choose-notifications"),

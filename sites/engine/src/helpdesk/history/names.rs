@@ -31,9 +31,27 @@ impl OperatorNames {
         if personal_data == PersonalData::Shown {
             return Self::resolve_logon_names(ports, state, entries).await;
         }
+        Self::resolve_display_names(ports, state, entries, personal_data).await
+    }
+
+    /// Each task names its author in the same way, which a sign-in does not.
+    pub(super) async fn resolve_display_names(
+        ports: &Ports,
+        state: &RealmState,
+        entries: &[&HistoryEntry],
+        personal_data: PersonalData,
+    ) -> Self {
         let mut names = BTreeMap::new();
-        for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
-            names.entry(operator).or_insert_with(|| personal_data.display_name(name).into_owned());
+        for entry in entries {
+            let (Actor::Helpdesk(author) | Actor::Administrator(author)) = entry.actor else { continue };
+            if let Some(name) = entry
+                .note
+                .as_deref()
+                .filter(|_| entry.subject != Some(author))
+                .and_then(|note| AuditNote(note).operator())
+            {
+                names.entry(author).or_insert_with(|| personal_data.display_name(name).into_owned());
+            }
         }
         Self::add_logon_names(ports, state, people_in(entries), personal_data, names).await
     }

@@ -5,6 +5,7 @@
 use super::changes::HIDDEN;
 use super::labels::{FieldLabel, humanize};
 use crate::admin::form::duration::format_seconds;
+use passquorum_domain::config::schedule::Schedule;
 use passquorum_domain::config::{FieldDifference, RealmConfig};
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::Workflow;
@@ -55,6 +56,9 @@ impl<'a> ValueFormatter<'a> {
         match value {
             Value::Null | Value::Array(_) => None,
             Value::Object(_) => self.object_name(label, value),
+            Value::String(text) if label.field.contains("schedules.") => {
+                text.parse().ok().map(Schedule::to_explicit)
+            }
             Value::Bool(is_on) => Some(if *is_on { "Yes" } else { "No" }.to_owned()),
             Value::Number(number) => {
                 let text = FieldDifference::format_value(&label.field, value);

@@ -23,7 +23,6 @@ use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
@@ -129,7 +128,7 @@ impl SignInContext<'_> {
             "{} has registered a first second factor with the password alone, as the upgrade allows for 30 days. If it was not them, remove the method and replace the password.",
             pending.name
         );
-        alerts::prepare(&self.app.ports, &Actor::User(pending.subject), &text, &note).await.emails
+        alerts::prepare(&self.app.ports, alerts::Author::Named(&note), &text, "").await.emails
     }
 
     fn enrolment_dialogue<'c>(

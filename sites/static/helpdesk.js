@@ -1,0 +1,26 @@
+// Keeps the ticket number and the reason that an operator has typed, for as long as the tab stays with one user. The ticket number
+// goes with each action, so it needs no saving.
+
+const KEY = "helpdesk";
+const user = document.querySelector("main.user-page")?.getAttribute("data-address");
+
+/** @type {Record<string, string>} */
+const stored = JSON.parse(sessionStorage.getItem(KEY) ?? "{}");
+const kept = user && stored.user === user ? stored : { user: user ?? "" };
+const save = () => sessionStorage.setItem(KEY, JSON.stringify(kept));
+save();
+
+for (const input of document.querySelectorAll("#ticket, #reason")) {
+  if (!(input instanceof HTMLInputElement)) continue;
+  input.value ||= kept[input.id] ?? "";
+  input.addEventListener("input", () => {
+    kept[input.id] = input.value;
+    save();
+  });
+}
+
+const ticket = document.getElementById("ticket");
+if (ticket instanceof HTMLInputElement) {
+  ticket.form?.addEventListener("submit", (event) => event.preventDefault());
+  document.addEventListener("formdata", ({ formData }) => formData.has("guid") && formData.set("ticket", ticket.value));
+}
