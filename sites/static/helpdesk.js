@@ -1,5 +1,5 @@
 // Keeps the ticket number and the reason that an operator has typed, for as long as the tab stays with one user. The ticket number
-// goes with each action, so it needs no saving.
+// goes with each action, so it needs no saving. On a phone it also brings the next step into view.
 
 const KEY = "helpdesk";
 const user = document.querySelector("main.user-page")?.getAttribute("data-address");
@@ -23,4 +23,11 @@ const ticket = document.getElementById("ticket");
 if (ticket instanceof HTMLInputElement) {
   ticket.form?.addEventListener("submit", (event) => event.preventDefault());
   document.addEventListener("formdata", ({ formData }) => formData.has("guid") && formData.set("ticket", ticket.value));
+}
+
+// On a phone the facts about the user fill the first screen. What is shown only once comes before the next step.
+const next = ["[data-focus]", ".work .card:has(code.passcode)", "details[name=way][open] input[type=text]", ".work details[name][open] .actions"];
+if (matchMedia("(max-width: 34rem)").matches) {
+  history.scrollRestoration = "manual";
+  next.map((css) => document.querySelector(css)).find(Boolean)?.scrollIntoView({ block: "nearest" });
 }

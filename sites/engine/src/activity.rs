@@ -24,7 +24,7 @@ mod one_time_code;
 mod policy_methods;
 mod private_address;
 mod register_methods;
-mod reset_password;
+pub(crate) mod reset_password;
 mod restart;
 pub mod script;
 mod subscribe;
@@ -154,7 +154,7 @@ pub(crate) async fn should_skip(context: &RunContext<'_>, activity: &Activity) -
         }
         // The list of methods has said why. What the user has registered there is saved.
         Activity::ResetPassword(_) if context.follows_method_list() => {
-            reset_password::find_refusal_after_passcode(context).await.is_some()
+            reset_password::find_refusal(context).await.is_some()
         }
         _ => false,
     }

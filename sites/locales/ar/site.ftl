@@ -1184,6 +1184,7 @@ approval-not-open = لم يعد هذا الطلب مفتوحًا. يمكن لم�
 approval-summary = يطلب { $operator } تنفيذ هذه الإجراءات للمستخدم { $user }:
 approval-link = إرسال رابط إلى { $to } يعمل من { $from }. من يحصل على الرابط يحصل على الحساب.
 approval-remove = إزالة هذه الطرق: { $methods }.
+approval-clear = إغلاق البلاغ، فتعمل الطرق المعلّقة من جديد ما لم تتم إزالتها.
 approval-reason = السبب:
 approval-warning = لا توافق إلا إذا تأكدت بنفسك من أن هذا الشخص طلب المساعدة.
 approval-review = مراجعة الطلب

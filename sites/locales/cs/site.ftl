@@ -1131,6 +1131,7 @@ approval-not-open = Tato žádost už není otevřená. Helpdesk může podat no
 approval-summary = { $operator } žádá o souhlas s provedením těchto akcí pro uživatele { $user }:
 approval-link = Odeslat na { $to } odkaz, který platí od { $from }. Kdo odkaz dostane, získá účet.
 approval-remove = Odebrat tyto metody: { $methods }.
+approval-clear = Uzavřít hlášení, takže pozastavené metody budou opět fungovat, pokud nebudou odebrány.
 approval-reason = Důvod:
 approval-warning = Schvalte pouze tehdy, pokud jste si sami ověřili, že tato osoba požádala o pomoc.
 approval-review = Posoudit žádost

@@ -1030,6 +1030,7 @@ approval-not-open = Denne anmodning er ikke længere åben. Helpdesk kan oprette
 approval-summary = { $operator } anmoder om at udføre disse handlinger for { $user }:
 approval-link = Send et link til { $to }, som virker fra { $from }. Den, der får linket, får kontoen.
 approval-remove = Fjern disse metoder: { $methods }.
+approval-clear = Luk anmeldelsen, så suspenderede metoder virker igen, medmindre de fjernes.
 approval-reason = Begrundelse:
 approval-warning = Godkend kun, hvis du selv har kontrolleret, at denne person har bedt om hjælp.
 approval-review = Gennemse anmodningen

@@ -1096,6 +1096,7 @@ approval-not-open = Diese Anfrage ist nicht mehr offen. Der Helpdesk kann eine n
 approval-summary = { $operator } möchte diese Aktionen für { $user } ausführen:
 approval-link = Einen Link an { $to } senden, der ab { $from } gilt. Wer den Link erhält, erhält das Konto.
 approval-remove = Diese Methoden entfernen: { $methods }.
+approval-clear = Meldung abschließen, sodass ausgesetzte Methoden wieder gelten, wenn sie nicht entfernt werden.
 approval-reason = Begründung:
 approval-warning = Genehmigen Sie nur, wenn Sie selbst geprüft haben, dass diese Person um Hilfe gebeten hat.
 approval-review = Anfrage prüfen

@@ -1078,6 +1078,7 @@ approval-not-open = This request is no longer open. The helpdesk can make a new 
 approval-summary = { $operator } asks to take these actions for { $user }:
 approval-link = Send a link to { $to } that works from { $from }. Whoever gets the link gets the account.
 approval-remove = Remove these methods: { $methods }.
+approval-clear = Clear the report, so that suspended methods work again unless they are removed.
 approval-reason = Reason:
 approval-warning = Approve only if you have checked for yourself that this person asked for help.
 approval-review = Review the request

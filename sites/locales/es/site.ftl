@@ -1081,6 +1081,7 @@ approval-not-open = Esta solicitud ya no está abierta. El soporte técnico pued
 approval-summary = { $operator } solicita realizar estas acciones para { $user }:
 approval-link = Enviar a { $to } un enlace válido desde { $from }. Quien reciba el enlace obtiene la cuenta.
 approval-remove = Quitar estos métodos: { $methods }.
+approval-clear = Cerrar el aviso, de modo que los métodos suspendidos vuelvan a funcionar si no se quitan.
 approval-reason = Motivo:
 approval-warning = Apruebe solo si ha comprobado personalmente que esta persona pidió ayuda.
 approval-review = Revisar la solicitud

@@ -1084,6 +1084,7 @@ approval-not-open = Cette demande n’est plus ouverte. L’assistance peut en f
 approval-summary = { $operator } demande à effectuer ces actions pour { $user } :
 approval-link = Envoyer à { $to } un lien valable à partir du { $from }. Qui reçoit le lien obtient le compte.
 approval-remove = Supprimer ces méthodes : { $methods }.
+approval-clear = Clore le signalement, de sorte que les méthodes suspendues fonctionnent de nouveau si elles ne sont pas supprimées.
 approval-reason = Motif :
 approval-warning = N’approuvez que si vous avez vérifié vous-même que cette personne a demandé de l’aide.
 approval-review = Examiner la demande

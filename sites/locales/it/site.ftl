@@ -1086,6 +1086,7 @@ approval-not-open = Questa richiesta non è più aperta. L’help desk può invi
 approval-summary = { $operator } chiede di eseguire queste azioni per { $user }:
 approval-link = Inviare a { $to } un link valido dal { $from }. Chi riceve il link ottiene l’account.
 approval-remove = Rimuovere questi metodi: { $methods }.
+approval-clear = Chiudere la segnalazione, così i metodi sospesi tornano a funzionare se non vengono rimossi.
 approval-reason = Motivo:
 approval-warning = Approvi solo se ha verificato personalmente che questa persona ha chiesto aiuto.
 approval-review = Esamina la richiesta

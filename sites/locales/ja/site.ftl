@@ -982,6 +982,7 @@ approval-not-open = この申請はすでに終了しています。ヘルプデ
 approval-summary = { $operator }が{ $user }に対する次の操作の実行を申請しています:
 approval-link = { $from } から使用できるリンクを { $to } に送信します。リンクを受け取った人がアカウントを手にします。
 approval-remove = 次の認証方法を削除します: { $methods }。
+approval-clear = 報告を解決済みにします。停止中の認証方法は、削除しない限り再び使用できるようになります。
 approval-reason = 理由:
 approval-warning = 本人がサポートを依頼したことをご自身で確認した場合にのみ承認してください。
 approval-review = 依頼を確認する

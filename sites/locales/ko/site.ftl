@@ -988,6 +988,7 @@ approval-not-open = 이 요청은 이미 종료되었습니다. 헬프데스크�
 approval-summary = { $operator } 님이 { $user } 님에 대한 다음 작업의 승인을 요청합니다:
 approval-link = { $from }부터 사용할 수 있는 링크를 { $to }(으)로 보냅니다. 링크를 받는 사람이 계정을 갖게 됩니다.
 approval-remove = 다음 인증 방법을 제거합니다: { $methods }.
+approval-clear = 신고를 종결합니다. 정지된 인증 방법은 제거하지 않으면 다시 사용할 수 있게 됩니다.
 approval-reason = 사유:
 approval-warning = 이 사람이 도움을 요청했음을 직접 확인한 경우에만 승인하세요.
 approval-review = 요청 검토

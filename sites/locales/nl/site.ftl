@@ -1086,6 +1086,7 @@ approval-not-open = Deze aanvraag staat niet meer open. De helpdesk kan een nieu
 approval-summary = { $operator } wil deze acties uitvoeren voor { $user }:
 approval-link = Een link naar { $to } sturen die vanaf { $from } werkt. Wie de link krijgt, krijgt het account.
 approval-remove = Deze methoden verwijderen: { $methods }.
+approval-clear = De melding afsluiten, zodat opgeschorte methoden weer werken tenzij ze worden verwijderd.
 approval-reason = Reden:
 approval-warning = Keur alleen goed als u zelf hebt gecontroleerd dat deze persoon om hulp heeft gevraagd.
 approval-review = Verzoek beoordelen

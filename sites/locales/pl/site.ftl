@@ -1129,6 +1129,7 @@ approval-not-open = Ten wniosek nie jest już otwarty. Pomoc techniczna może z�
 approval-summary = { $operator } prosi o zgodę na wykonanie tych czynności dla użytkownika { $user }:
 approval-link = Wyślij na { $to } link ważny od { $from }. Kto otrzyma link, otrzyma konto.
 approval-remove = Usuń te metody: { $methods }.
+approval-clear = Zamknij zgłoszenie, przez co zawieszone metody znów zadziałają, o ile nie zostaną usunięte.
 approval-reason = Powód:
 approval-warning = Zatwierdź tylko po samodzielnym sprawdzeniu, że ta osoba prosiła o pomoc.
 approval-review = Rozpatrz prośbę

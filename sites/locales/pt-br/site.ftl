@@ -1076,6 +1076,7 @@ approval-not-open = Esta solicitação não está mais aberta. O suporte técnic
 approval-summary = { $operator } pede para executar estas ações para { $user }:
 approval-link = Enviar para { $to } um link válido a partir de { $from }. Quem receber o link fica com a conta.
 approval-remove = Remover estes métodos: { $methods }.
+approval-clear = Encerrar o alerta, de modo que os métodos suspensos voltem a funcionar se não forem removidos.
 approval-reason = Motivo:
 approval-warning = Aprove somente se você confirmou por conta própria que esta pessoa pediu ajuda.
 approval-review = Analisar a solicitação

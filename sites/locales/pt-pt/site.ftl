@@ -1077,6 +1077,7 @@ approval-not-open = Este pedido já não está aberto. O suporte técnico pode f
 approval-summary = { $operator } pede para executar estas ações para { $user }:
 approval-link = Enviar para { $to } uma ligação válida a partir de { $from }. Quem receber a ligação fica com a conta.
 approval-remove = Remover estes métodos: { $methods }.
+approval-clear = Encerrar o alerta, de modo que os métodos suspensos voltem a funcionar se não forem removidos.
 approval-reason = Motivo:
 approval-warning = Aprove apenas se confirmou pessoalmente que esta pessoa pediu ajuda.
 approval-review = Analisar o pedido

@@ -1028,6 +1028,7 @@ approval-not-open = Denna begäran är inte längre öppen. Supporten kan göra 
 approval-summary = { $operator } vill utföra dessa åtgärder för { $user }:
 approval-link = Skicka en länk till { $to } som gäller från { $from }. Den som får länken får kontot.
 approval-remove = Ta bort dessa metoder: { $methods }.
+approval-clear = Avsluta anmälan, så att spärrade metoder fungerar igen om de inte tas bort.
 approval-reason = Motivering:
 approval-warning = Godkänn bara om du själv har kontrollerat att personen har bett om hjälp.
 approval-review = Granska begäran

@@ -982,6 +982,7 @@ approval-not-open = 此请求已结束。服务台可以重新发起请求。
 approval-summary = { $operator }请求为{ $user }执行以下操作：
 approval-link = 向 { $to } 发送一个自 { $from } 起生效的链接。收到链接的人即可获得该账户。
 approval-remove = 删除以下验证方式：{ $methods }。
+approval-clear = 将报告结案；已暂停的验证方式如未删除，将恢复可用。
 approval-reason = 原因：
 approval-warning = 请仅在亲自确认此人确实曾求助后才批准。
 approval-review = 查看请求

@@ -982,6 +982,7 @@ approval-not-open = 此申請已結束。服務台可以重新提出申請。
 approval-summary = { $operator }申請為{ $user }執行下列操作：
 approval-link = 傳送自 { $from } 起生效的連結至 { $to }。收到連結的人即可取得該帳戶。
 approval-remove = 移除下列驗證方法：{ $methods }。
+approval-clear = 將通報結案；已暫停的驗證方法若未移除，將恢復可用。
 approval-reason = 原因：
 approval-warning = 請僅在親自確認此人確實曾求助後才核准。
 approval-review = 檢閱要求

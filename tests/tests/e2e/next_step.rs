@@ -15,7 +15,7 @@ use serde_json::json;
 use std::cell::RefCell;
 use std::time::Duration;
 
-const TIMEOUT: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(60);
 const MAIN_BUTTON: &str = "main .actions > button:not(.quiet)";
 const OPEN_TASK: &str = "details[name=task][open] .actions button";
 const CHANGED: &str = "Planted tide lamp cork 7";
@@ -55,17 +55,20 @@ async fn step(browser: &Browser, entries: &[(&str, &str)], button: &str) {
 }
 
 impl Scene {
-    /// Each element that `css` finds must lie within the first screen, as the page has left it.
+    /// Each element that `css` finds must be on the screen: where the page has put it on the phone, and from the top on the laptop.
     async fn look(&self, browser: &Browser, name: &str, css: &str) {
         let language = browser.execute("return document.documentElement.lang").await.unwrap();
         let name = format!("next-{name}-{}", language.as_str().unwrap());
-        let mut faults = axe::violations(browser, Rules::All).await.unwrap();
+        let mut faults = Vec::new();
         let script = format!(
             "const boxes = [...document.querySelectorAll({css:?})].map((element) => element.getBoundingClientRect());
-             return boxes.length === 0 ? null : Math.ceil(Math.max(...boxes.map((box) => box.bottom + scrollY)) - innerHeight)"
+             return boxes.length === 0 ? null : Math.ceil(Math.max(...boxes.map((box) => box.bottom)) - innerHeight)"
         );
         for viewport in [Viewport::PhoneWithBars, Viewport::Laptop] {
-            browser.resize(viewport).await.unwrap();
+            if viewport == Viewport::Laptop {
+                browser.resize(viewport).await.unwrap();
+                browser.execute("scrollTo(0, 0)").await.unwrap();
+            }
             let overhang = browser.execute(&script).await.unwrap().as_i64();
             faults.extend(
                 overhang
@@ -74,6 +77,8 @@ impl Scene {
             );
             crate::journey::save_screenshot(browser, &format!("{name}-{viewport:?}")).await;
         }
+        browser.resize(Viewport::PhoneWithBars).await.unwrap();
+        faults.extend(axe::violations(browser, Rules::All).await.unwrap());
         self.faults.borrow_mut().extend(faults.into_iter().map(|fault| format!("{name}: {fault}")));
     }
 
@@ -90,8 +95,12 @@ impl Scene {
         let find = || async {
             let emails = self.mail_server.emails().ok()?;
             let own = emails.iter().skip(earlier).filter(|email| header(email, "X-Rig-To") == Some(&home));
-            own.filter_map(|email| mail::text(email).ok())
-                .find_map(|text| text.split_whitespace().find(|word| fits(word)).map(str::to_owned))
+            own.filter_map(|email| mail::text(email).ok()).find_map(|text| {
+                text.split_whitespace()
+                    .map(|word| word.trim_end_matches('.'))
+                    .find(|word| fits(word))
+                    .map(str::to_owned)
+            })
         };
         wait::until("the email has come", TIMEOUT, find).await.unwrap()
     }
@@ -107,6 +116,7 @@ impl Scene {
 
     async fn register(&self, employee: &mut Employee) {
         let user = &self.user;
+        user.forget_cookies().await.unwrap();
         self.start(employee, "register").await;
         step(user, &[("password", &seeded_password(employee.name))], MAIN_BUTTON).await;
         self.look(user, "methods", "[data-recommended] button").await;
@@ -190,12 +200,12 @@ impl Scene {
     async fn find(&self, language: &str, name: &str) {
         self.operator.open(&format!("{}/helpdesk/?lang={language}", self.site)).await.unwrap();
         step(&self.operator, &[("name", name)], "main form button").await;
+        self.look(&self.operator, &format!("request-{name}"), "#reason").await;
     }
 
     async fn get_approval(&self, language: &str, name: &str) {
         let Self { operator, approver, .. } = self;
         operator.fill("ticket", "INC-7").await.unwrap();
-        self.look(operator, &format!("{name}-request"), "#reason").await;
         step(
             operator,
             &[("reason", "Called back on her desk phone")],
@@ -203,7 +213,9 @@ impl Scene {
         )
         .await;
         approver.open(&format!("{}/helpdesk/approvals?lang={language}", self.site)).await.unwrap();
-        self.look(approver, &format!("{name}-approver"), "[value=approve]").await;
+        // The buttons stand below all that the approver must read, which an objection makes longer than a phone.
+        let next = if name == "objection" { "main .card > ul:first-of-type" } else { "[value=approve]" };
+        self.look(approver, &format!("{name}-approver"), next).await;
         step(approver, &[], "[value=approve]").await;
         holds(
             operator,
@@ -222,10 +234,16 @@ impl Scene {
                 &format!("document.querySelector({OPEN_TASK:?}).form.action.endsWith('/{action}')"),
             )
             .await;
-            self.look(operator, &format!("objection-{action}"), OPEN_TASK).await;
-            step(operator, &[], OPEN_TASK).await;
+            let has_password = action == "remove-method";
+            self.look(
+                operator,
+                &format!("objection-{action}"),
+                if has_password { "code.passcode" } else { OPEN_TASK },
+            )
+            .await;
             operator.keys("#ticket", "\n").await.unwrap();
-            assert_eq!(operator.texts("code.passcode").await.unwrap().len(), usize::from(action == "reset"));
+            assert_eq!(operator.texts("code.passcode").await.unwrap().len(), usize::from(has_password));
+            step(operator, &[], OPEN_TASK).await;
         }
         holds(operator, "document.querySelector('#objection .note.good')").await;
     }
@@ -267,7 +285,8 @@ async fn the_next_step_is_in_view_and_what_was_typed_survives() {
                 .extend([json!("send-first-password-link"), json!("remove-method")]);
         })
         .await;
-    let start = async || Browser::start(&screenshots(), Viewport::Laptop, Scripts::Allowed).await.unwrap();
+    let start =
+        async || Browser::start(&screenshots(), Viewport::PhoneWithBars, Scripts::Allowed).await.unwrap();
     let (user, operator, approver) = (start().await, start().await, start().await);
     for (name, browser) in [("hugo", &operator), ("ivan", &approver)] {
         let output = world.realm.passquorum(1, &["user", "passcode", name, "--json"]).await.unwrap();

@@ -54,7 +54,7 @@ pub(super) async fn load_rules(context: &RunContext<'_>) -> Result<UserRules, Ap
 }
 
 /// Fails for an account with *User cannot change password*, or one that must use a smart card.
-pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), AppError> {
+pub(crate) async fn check_may_change(context: &RunContext<'_>) -> Result<(), AppError> {
     let owner = context.password_owner().await?;
     if !context.policy()?.safeguards.allows_password(owner.record.status) {
         return Err(AppError::excused(MessageKey("smart-card-only")));

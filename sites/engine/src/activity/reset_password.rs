@@ -271,9 +271,9 @@ fn with_offline_fields(
     form
 }
 
-/// Why a user with a passcode may register methods, but get no password after that.
-pub(super) async fn find_refusal_after_passcode(context: &RunContext<'_>) -> Option<Message> {
-    if !context.is_in_browser() || !context.has_passcode() || context.progress.link.is_some() {
+/// Why a user who may change their methods gets no password after that.
+pub(crate) async fn find_refusal(context: &RunContext<'_>) -> Option<Message> {
+    if !context.is_in_browser() || context.progress.link.is_some() {
         return None;
     }
     check_allowed(context).await.err().filter(|error| error.code == ErrorCode::Forbidden)?.message

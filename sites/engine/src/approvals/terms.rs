@@ -83,11 +83,7 @@ impl ApprovalTerms {
                 .methods
                 .names(ports, state, subject)
                 .map(|names| MessageKey("approval-remove").with("methods", names)),
-            HelpdeskTask::UnlockProfile if self.clear_objection => Some(
-                MessageKey("own-field")
-                    .with("label", Message::from(MessageKey("objection-clear")))
-                    .with("what", Message::from(MessageKey("objection-clear-lead"))),
-            ),
+            HelpdeskTask::UnlockProfile if self.clear_objection => Some(MessageKey("approval-clear").into()),
             _ => None,
         };
         exact.unwrap_or_else(|| task_label(task).into())

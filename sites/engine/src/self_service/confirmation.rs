@@ -1,6 +1,7 @@
 //! Makes a run's last page say what the directory shows of the account, and what the user's methods are not enough for.
 
 use super::outcome::EndPage;
+use crate::activity::reset_password;
 use crate::locale::MessageKey;
 use crate::run::{RunContext, UnlockOutcome, describe_ability};
 use crate::users::read_back;
@@ -49,6 +50,17 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
     page.text
         .splice(..0, context.progress.unlock.and_then(UnlockOutcome::note).map(|note| texts.text(note.0)));
     page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
+}
+
+/// Says why the run has ended without the new password that it was for.
+pub(super) async fn add_skipped_reset(context: &RunContext<'_>, activities: &[Activity], page: &mut EndPage) {
+    let mut skipped = context.progress.skipped.iter().filter_map(|index| activities.get(*index));
+    if skipped.any(|step| matches!(step, Activity::ResetPassword(_)))
+        && let Some(refusal) = reset_password::find_refusal(context).await
+    {
+        page.has_warning = true;
+        page.text = vec![context.texts().format(&refusal)];
+    }
 }
 
 /// Says where a reset will not work, if the user has been at the page of their methods. A reset does not wait for it again.

@@ -3,7 +3,7 @@
 use super::admission::check_location;
 use super::consent;
 use super::systems;
-use crate::activity::{self, new_password::PASSWORD_IS_MANAGED};
+use crate::activity::{self, new_password};
 use crate::app::App;
 use crate::attempt::failure;
 use crate::error::AppError;
@@ -54,7 +54,7 @@ async fn audit_managed_password<T>(
     context: &RunContext<'_>,
     result: Result<T, AppError>,
 ) -> Result<T, AppError> {
-    if result.as_ref().is_err_and(|error| error.message == Some(PASSWORD_IS_MANAGED.into())) {
+    if result.as_ref().is_err_and(|error| error.message == Some(new_password::PASSWORD_IS_MANAGED.into())) {
         context.audit_refusal(&[failure::MANAGED]).await?;
     }
     result
@@ -233,6 +233,9 @@ async fn advance(
                 }
             }
             break;
+        }
+        if matches!(current, Activity::ResetPassword(_)) {
+            drop(audit_managed_password(&context, new_password::check_may_change(&context).await).await);
         }
         next.skipped.push(next.position);
         next = run_config.advance(next);

@@ -93,7 +93,11 @@ impl<'s> MethodOverview<'s> {
             .iter()
             .any(|step| matches!(step, Activity::ResetPassword(_) | Activity::ChangePassword(_)));
         let password_refusal =
-            if password_follows { reset_password::find_refusal_after_passcode(context).await } else { None };
+            if context.remaining_activities().iter().any(|step| matches!(step, Activity::ResetPassword(_))) {
+                reset_password::find_refusal(context).await
+            } else {
+                None
+            };
         Ok(Self {
             settings,
             credentials,

@@ -116,6 +116,7 @@ impl Engine {
                 let context = RunContext::new(&self.0, &run_config, progress, visitor);
                 confirmation::add_account_state(&context, run_config.activities(), end).await;
                 confirmation::add_reset_ability(&context, run_config.activities(), end).await;
+                confirmation::add_skipped_reset(&context, run_config.activities(), end).await;
                 end.text.extend(vouching::describe_voucher(&context, &texts).await);
                 end.offers_registration = progress.kind == WorkflowKind::ManagePasswords
                     && end.is_certain

@@ -81,10 +81,11 @@ impl Scene {
                     .then(|| "the end of the block is not told".to_owned()),
             );
         }
-        if page.has_message("password-is-managed") {
+        if page.has_message("password-is-managed") && page.heading() != METHODS {
             let rows = event_rows(&mut self.operator).await;
             faults.extend(
-                (!rows[0].contains("cannot change password")).then(|| "the refusal left no event".to_owned()),
+                (!rows.concat().contains("cannot change password"))
+                    .then(|| "the refusal left no event".to_owned()),
             );
         }
         faults.extend(self.check(&page).await);
