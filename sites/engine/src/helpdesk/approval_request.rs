@@ -3,7 +3,6 @@
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport, had_no_effect};
 use super::person_status::PersonStatus;
-use super::prepared_task::PreparedTask;
 use super::staff_approvers::{ApproverSearch, StaffApprover};
 use super::{link, remove_method};
 use crate::approvals::{self, ApprovalDetails, ApprovalTerms};
@@ -103,33 +102,6 @@ fn parse_terms(
         && user.may_request_clearing()
         && form.text("objection") != Some("keep");
     terms
-}
-
-/// Fails if the operator has an approval, and it is for another act.
-pub(super) fn check_covered(
-    context: &OperatorContext,
-    user: &PersonStatus,
-    act: &PreparedTask,
-) -> Result<(), AppError> {
-    let Some(terms) = user.approved_terms() else { return Ok(()) };
-    let may_be_vague = !context.app.ports.has_safe_defaults();
-    let is_covered = match act {
-        PreparedTask::SendLink(link) => match &terms.to {
-            Some(to) => *to == link.address() && terms.valid_from == link.first_day,
-            None => may_be_vague,
-        },
-        PreparedTask::RemoveMethod(methods) => {
-            *methods == terms.methods || (may_be_vague && terms.methods.is_empty())
-        }
-        PreparedTask::ClearObjection => terms.clear_objection || may_be_vague,
-        PreparedTask::UnlockProfile => !terms.clear_objection,
-        _ => true,
-    };
-    if is_covered {
-        Ok(())
-    } else {
-        Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("approval-not-covered")))
-    }
 }
 
 pub(super) async fn request(

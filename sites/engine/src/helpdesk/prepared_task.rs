@@ -87,6 +87,33 @@ impl PreparedTask {
         }))
     }
 
+    /// Fails if the operator has an approval, and it is for another act.
+    pub(super) fn check_covered(
+        &self,
+        context: &OperatorContext,
+        user: &PersonStatus,
+    ) -> Result<(), AppError> {
+        let Some(terms) = user.approved_terms() else { return Ok(()) };
+        let may_be_vague = !context.app.ports.has_safe_defaults();
+        let is_covered = match self {
+            Self::SendLink(link) => match &terms.to {
+                Some(to) => *to == link.address() && terms.valid_from == link.first_day,
+                None => may_be_vague,
+            },
+            Self::RemoveMethod(methods) => {
+                *methods == terms.methods || (may_be_vague && terms.methods.is_empty())
+            }
+            Self::ClearObjection => terms.clear_objection || may_be_vague,
+            Self::UnlockProfile => !terms.clear_objection,
+            _ => true,
+        };
+        if is_covered {
+            Ok(())
+        } else {
+            Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("approval-not-covered")))
+        }
+    }
+
     /// Does the task and returns the text for the operator. Secrets for the operator go into `secrets`, even if the task fails.
     pub(crate) async fn execute(
         self,
@@ -127,7 +154,7 @@ pub async fn run_task(context: &OperatorContext, form: &FormData, task: Helpdesk
             if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
         return Ok((user, TaskReport::rejected(code, problems)));
     };
-    approval_request::check_covered(context, &user, &prepared)?;
+    prepared.check_covered(context, &user)?;
     let mut secrets = OneTimeSecrets::default();
     let work = Box::pin(prepared.execute(&submission, &mut secrets));
     let result = approval_request::use_for(context, &user, task, work).await;

@@ -76,7 +76,7 @@ pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOut
     for task in ordered_tasks(&workflow) {
         let prepared = PreparedTask::from_form(task, context, form, &user, &mut problems).await?;
         if let Some(prepared) = prepared {
-            approval_request::check_covered(context, &user, &prepared)?;
+            prepared.check_covered(context, &user)?;
             prepared_tasks.push((task, prepared));
         }
     }
@@ -176,7 +176,7 @@ async fn run_tasks(
             let execution = async {
                 let user = context.resolve_user(form).await?;
                 user.authorize(task, Some(id))?;
-                approval_request::check_covered(context, &user, &prepared)?;
+                prepared.check_covered(context, &user)?;
                 if !user.is_applicable(task) {
                     return Ok((StepStatus::NothingToDo, MessageKey("workflow-nothing").into()));
                 }

@@ -202,7 +202,7 @@ async fn the_approver_of_an_unlock_reads_that_it_can_clear_the_objection() {
         send(&world, &mut hilda(&world).await, "alice", &request).await;
         let page = crate::staff::administrator(&world).await.get("/admin/approvals").await.html;
         assert!(page.contains("Called back"), "{page}");
-        assert_eq!(page.contains("all suspended methods work again"), is_told, "{task}");
+        assert_eq!(page.contains("suspended methods work again"), is_told, "{task}");
     }
 }
 

@@ -247,8 +247,9 @@ async fn attacker_cannot_exhaust_or_replace_authenticated_users_codes() {
     let mut own = fresh(&world);
     let before = letters(&world);
     reset_in(&mut own, "0", &code(&world, &key, 0)).await;
-    by(&mut own, EMAIL, &[("send", "on")]).await;
-    let email = letters(&world).into_iter().find(|email| !before.contains(email)).unwrap();
+    own.post(STEP, &[("method", EMAIL)]).await;
+    let sent: Vec<_> = letters(&world).into_iter().filter(|email| !before.contains(email)).collect();
+    let [email] = &sent[..] else { panic!("{} emails", sent.len()) };
     ask().await;
     assert_contains(&ask().await, "You can request another one in");
     let typed: String = email.text.chars().filter(char::is_ascii_digit).take(6).collect();
