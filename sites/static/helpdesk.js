@@ -1,5 +1,5 @@
-// Keeps the ticket number and the reason that an operator has typed, for as long as the tab stays with one user. The ticket number
-// goes with each action, so it needs no saving. On a phone it also brings the next step into view.
+// Keeps the ticket number and the request for approval that an operator has entered, for as long as the tab stays with one user. The
+// ticket number goes with each action, so it needs no saving. On a phone it also brings the next step into view.
 
 const KEY = "helpdesk";
 const user = document.querySelector("main.user-page")?.getAttribute("data-address");
@@ -10,13 +10,18 @@ const kept = user && stored.user === user ? stored : { user: user ?? "" };
 const save = () => sessionStorage.setItem(KEY, JSON.stringify(kept));
 save();
 
-for (const input of document.querySelectorAll("#ticket, #reason")) {
+for (const input of document.querySelectorAll("#ticket, #reason, .approval-tasks input")) {
   if (!(input instanceof HTMLInputElement)) continue;
-  input.value ||= kept[input.id] ?? "";
+  const isBox = input.type === "checkbox";
+  const key = isBox ? `${input.name}=${input.value}` : input.id;
+  if (!isBox) input.value ||= kept[key] ?? "";
+  else if (key in kept) input.checked = kept[key] === "on";
   input.addEventListener("input", () => {
-    kept[input.id] = input.value;
+    kept[key] = isBox && !input.checked ? "" : isBox ? "on" : input.value;
     save();
   });
+  // The next request begins with what the page proposes.
+  if (input.closest(".approval-tasks")) input.form?.addEventListener("submit", () => delete kept[key] && save());
 }
 
 const ticket = document.getElementById("ticket");

@@ -1067,7 +1067,6 @@ sign-in-second-factor = Váš účet potřebuje pro tento web druhý faktor.
 sign-in-passcode-lead = Chcete-li ho zaregistrovat, zadejte dočasný přístupový kód od správce. Na serveru kód vytvoří také příkaz „passquorum user passcode“.
 sign-in-have-passcode = Mám dočasný přístupový kód
 sign-in-passcode-hint = Jen pokud máte uzamčené nebo vypnuté heslo či metodu. Vydává ho správce a lze ho použít jednou.
-sign-in-other-factors = Jiné způsoby
 sign-in-enrol = Zaregistrovat novou metodu
 sign-in-no-ticket = Váš prohlížeč neodeslal lístek Kerberos. Potřebuje přihlášení k doméně a musí tomuto webu důvěřovat. Zvolte jiný způsob, nebo se obraťte na správce.
 sign-in-ticket-refused = Lístek Kerberos vašeho prohlížeče byl odmítnut. Zvolte jiný způsob. Správce najde příčinu v protokolu auditu.

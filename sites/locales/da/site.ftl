@@ -966,7 +966,6 @@ sign-in-second-factor = Din konto skal bruge en ekstra faktor til dette websted.
 sign-in-passcode-lead = Angiv den supportkode, du har fået af en administrator, for at registrere en faktor. På en server kan ”passquorum user passcode” også oprette en supportkode.
 sign-in-have-passcode = Jeg har en supportkode
 sign-in-passcode-hint = Kun hvis din adgangskode eller en metode er låst eller slået fra. Du får supportkoden af en administrator, og den virker én gang.
-sign-in-other-factors = Andre måder
 sign-in-enrol = Registrer en ny metode
 sign-in-no-ticket = Din browser sendte ingen Kerberos-billet. Den kræver logon i domænet og skal have tillid til dette websted. Vælg en anden måde, eller kontakt en administrator.
 sign-in-ticket-refused = Din browsers Kerberos-billet blev afvist. Vælg en anden måde. En administrator kan finde årsagen i overvågningsloggen.

@@ -1031,7 +1031,6 @@ sign-in-second-factor = Ihr Konto braucht für diese Website einen zweiten Fakto
 sign-in-passcode-lead = Um einen zu registrieren, geben Sie den Zugriffscode ein, den Sie von einem Administrator erhalten haben. Auf einem Server erzeugt auch „passquorum user passcode“ einen Zugriffscode.
 sign-in-have-passcode = Ich habe einen Zugriffscode
 sign-in-passcode-hint = Nur nötig, wenn Ihr Kennwort oder eine Methode gesperrt oder deaktiviert ist. Sie erhalten den Zugriffscode von einem Administrator. Er gilt nur einmal.
-sign-in-other-factors = Andere Möglichkeiten
 sign-in-enrol = Neue Methode registrieren
 sign-in-no-ticket = Ihr Browser hat kein Kerberos-Ticket gesendet. Er braucht eine Anmeldung in der Domäne und muss dieser Website vertrauen. Wählen Sie eine andere Anmeldeart oder wenden Sie sich an einen Administrator.
 sign-in-ticket-refused = Das Kerberos-Ticket Ihres Browsers wurde abgelehnt. Wählen Sie eine andere Anmeldeart. Ein Administrator findet die Ursache im Überwachungsprotokoll.

@@ -1013,7 +1013,6 @@ sign-in-second-factor = Your account needs a second factor for this site.
 sign-in-passcode-lead = To register one, enter the temporary access code that an administrator gave you. On a server, “passquorum user passcode” creates one too.
 sign-in-have-passcode = I have a temporary access code
 sign-in-passcode-hint = Only if your password or a method is locked or turned off. It comes from an administrator and works once.
-sign-in-other-factors = Other ways
 sign-in-enrol = Register a new method
 sign-in-no-ticket = Your browser sent no Kerberos ticket. It needs a logon in the domain, and it must trust this site. Choose another way, or ask an administrator.
 sign-in-ticket-refused = The Kerberos ticket of your browser was refused. Choose another way. An administrator finds the cause in the audit log.

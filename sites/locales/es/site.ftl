@@ -1017,7 +1017,6 @@ sign-in-second-factor = Su cuenta necesita un segundo factor para este sitio.
 sign-in-passcode-lead = Para registrar uno, escriba el código de acceso temporal que le dio un administrador. En un servidor, «passquorum user passcode» también crea uno.
 sign-in-have-passcode = Tengo un código de acceso temporal
 sign-in-passcode-hint = Solo si su contraseña o un método están bloqueados o desactivados. Lo proporciona un administrador y sirve una sola vez.
-sign-in-other-factors = Otras formas
 sign-in-enrol = Registrar un nuevo método
 sign-in-no-ticket = Su navegador no ha enviado ningún vale de Kerberos. Necesita una sesión iniciada en el dominio y debe confiar en este sitio. Elija otra forma o consulte a un administrador.
 sign-in-ticket-refused = Se ha rechazado el vale de Kerberos de su navegador. Elija otra forma. Un administrador encontrará la causa en el registro de auditoría.

@@ -1020,7 +1020,6 @@ sign-in-second-factor = Votre compte a besoin d’un second facteur pour ce site
 sign-in-passcode-lead = Pour en enregistrer un, saisissez le code d’accès temporaire qu’un administrateur vous a donné. Sur un serveur, « passquorum user passcode » en crée un également.
 sign-in-have-passcode = J’ai un code d’accès temporaire
 sign-in-passcode-hint = Uniquement si votre mot de passe ou une méthode sont verrouillés ou désactivés. Ce code est fourni par un administrateur et ne sert qu’une fois.
-sign-in-other-factors = Autres moyens
 sign-in-enrol = Enregistrer une nouvelle méthode
 sign-in-no-ticket = Votre navigateur n’a envoyé aucun ticket Kerberos. Il lui faut une session ouverte dans le domaine, et il doit faire confiance à ce site. Choisissez un autre moyen ou adressez-vous à un administrateur.
 sign-in-ticket-refused = Le ticket Kerberos de votre navigateur a été refusé. Choisissez un autre moyen. Un administrateur en trouvera la cause dans le journal d’audit.

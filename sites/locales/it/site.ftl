@@ -1022,7 +1022,6 @@ sign-in-second-factor = Il suo account richiede un secondo fattore per questo si
 sign-in-passcode-lead = Per registrarne uno, inserisca il codice di accesso temporaneo ricevuto da un amministratore. Su un server, anche «passquorum user passcode» ne crea uno.
 sign-in-have-passcode = Ho un codice di accesso temporaneo
 sign-in-passcode-hint = Solo se la password o un metodo sono bloccati o disattivati. Lo fornisce un amministratore e vale una sola volta.
-sign-in-other-factors = Altri modi
 sign-in-enrol = Registra un nuovo metodo
 sign-in-no-ticket = Il browser non ha inviato alcun ticket Kerberos. Serve un accesso al dominio e il browser deve considerare attendibile questo sito. Scelga un altro modo o si rivolga a un amministratore.
 sign-in-ticket-refused = Il ticket Kerberos del browser è stato rifiutato. Scelga un altro modo. Un amministratore può trovarne la causa nel log di audit.

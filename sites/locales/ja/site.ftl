@@ -918,7 +918,6 @@ sign-in-second-factor = このサイトでは、お使いのアカウントに�
 sign-in-passcode-lead = 登録するには、管理者から伝えられた一時アクセスコードを入力してください。一時アクセスコードは、サーバーで「passquorum user passcode」を実行して作成することもできます。
 sign-in-have-passcode = 一時アクセスコードを持っている
 sign-in-passcode-hint = パスワードや認証方法がロックされているか、オフになっている場合にのみ使用します。管理者が発行し、1 回だけ使用できます。
-sign-in-other-factors = その他の方法
 sign-in-enrol = 新しい認証方法を登録
 sign-in-no-ticket = ブラウザーから Kerberos チケットが送信されませんでした。ドメインにログオンしていて、ブラウザーがこのサイトを信頼している必要があります。別の方法を選ぶか、管理者にお問い合わせください。
 sign-in-ticket-refused = ブラウザーの Kerberos チケットは拒否されました。別の方法を選んでください。原因は管理者が監査ログで確認できます。

@@ -924,7 +924,6 @@ sign-in-second-factor = 이 사이트를 사용하려면 계정에 2차 인증 �
 sign-in-passcode-lead = 등록하려면 관리자에게 받은 임시 액세스 코드를 입력하세요. 서버에서 “passquorum user passcode” 명령으로 임시 액세스 코드를 만들 수도 있습니다.
 sign-in-have-passcode = 임시 액세스 코드가 있습니다
 sign-in-passcode-hint = 암호나 인증 방법이 잠기거나 꺼진 경우에만 입력하세요. 관리자가 발급하며 한 번만 사용할 수 있습니다.
-sign-in-other-factors = 다른 방법
 sign-in-enrol = 새 인증 방법 등록
 sign-in-no-ticket = 브라우저에서 Kerberos 티켓을 보내지 않았습니다. 도메인에 로그온되어 있어야 하며 브라우저가 이 사이트를 신뢰해야 합니다. 다른 방법을 선택하거나 관리자에게 문의하세요.
 sign-in-ticket-refused = 브라우저의 Kerberos 티켓이 거부되었습니다. 다른 방법을 선택하세요. 관리자가 감사 로그에서 원인을 확인할 수 있습니다.

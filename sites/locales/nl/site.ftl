@@ -1022,7 +1022,6 @@ sign-in-second-factor = Uw account heeft voor deze site een tweede factor nodig.
 sign-in-passcode-lead = Voer de toegangscode in die u van een beheerder hebt gekregen om een factor te registreren. Op een server maakt ook ‘passquorum user passcode’ een toegangscode.
 sign-in-have-passcode = Ik heb een toegangscode
 sign-in-passcode-hint = Alleen als uw wachtwoord of een methode is vergrendeld of uitgeschakeld. De toegangscode komt van een beheerder en werkt één keer.
-sign-in-other-factors = Andere manieren
 sign-in-enrol = Nieuwe methode registreren
 sign-in-no-ticket = Uw browser heeft geen Kerberos-ticket verzonden. Daarvoor is een aanmelding bij het domein nodig, en de browser moet deze site vertrouwen. Kies een andere manier of neem contact op met een beheerder.
 sign-in-ticket-refused = Het Kerberos-ticket van uw browser is geweigerd. Kies een andere manier. Een beheerder vindt de oorzaak in het auditlogboek.

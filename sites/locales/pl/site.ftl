@@ -1065,7 +1065,6 @@ sign-in-second-factor = Twoje konto wymaga drugiego składnika w tej witrynie.
 sign-in-passcode-lead = Aby go zarejestrować, wprowadź tymczasowy kod dostępu otrzymany od administratora. Na serwerze taki kod tworzy też polecenie „passquorum user passcode”.
 sign-in-have-passcode = Mam tymczasowy kod dostępu
 sign-in-passcode-hint = Tylko jeśli Twoje hasło lub metodę zablokowano albo wyłączono. Wydaje go administrator i działa on jeden raz.
-sign-in-other-factors = Inne sposoby
 sign-in-enrol = Zarejestruj nową metodę
 sign-in-no-ticket = Przeglądarka nie wysłała biletu Kerberos. Wymaga to zalogowania do domeny, a przeglądarka musi ufać tej witrynie. Wybierz inny sposób lub zwróć się do administratora.
 sign-in-ticket-refused = Bilet Kerberos Twojej przeglądarki został odrzucony. Wybierz inny sposób. Administrator znajdzie przyczynę w dzienniku inspekcji.

@@ -1012,7 +1012,6 @@ sign-in-second-factor = Sua conta precisa de um segundo fator para este site.
 sign-in-passcode-lead = Para cadastrar um, digite o código de acesso temporário fornecido por um administrador. Em um servidor, “passquorum user passcode” também cria um código.
 sign-in-have-passcode = Tenho um código de acesso temporário
 sign-in-passcode-hint = Somente em caso de bloqueio ou desativação da sua senha ou de um método. O código é fornecido por um administrador e funciona uma única vez.
-sign-in-other-factors = Outras formas
 sign-in-enrol = Cadastrar um novo método
 sign-in-no-ticket = Seu navegador não enviou nenhum tíquete Kerberos. Ele precisa de um logon no domínio e deve confiar neste site. Escolha outra forma ou fale com um administrador.
 sign-in-ticket-refused = O tíquete Kerberos do seu navegador foi recusado. Escolha outra forma. Um administrador pode ver a causa no log de auditoria.

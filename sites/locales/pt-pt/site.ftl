@@ -1013,7 +1013,6 @@ sign-in-second-factor = A sua conta precisa de um segundo fator para este site.
 sign-in-passcode-lead = Para registar um, introduza o código de acesso temporário que um administrador lhe deu. Num servidor, «passquorum user passcode» também cria um.
 sign-in-have-passcode = Tenho um código de acesso temporário
 sign-in-passcode-hint = Apenas em caso de bloqueio ou desativação da sua palavra-passe ou de um método. É fornecido por um administrador e só funciona uma vez.
-sign-in-other-factors = Outras formas
 sign-in-enrol = Registar um novo método
 sign-in-no-ticket = O seu browser não enviou nenhum ticket Kerberos. Precisa de uma sessão iniciada no domínio e tem de confiar neste site. Escolha outra forma ou contacte um administrador.
 sign-in-ticket-refused = O ticket Kerberos do seu browser foi recusado. Escolha outra forma. Um administrador pode consultar a causa no registo de auditoria.

@@ -964,7 +964,6 @@ sign-in-second-factor = Ditt konto behöver en andra faktor för den här webbpl
 sign-in-passcode-lead = Registrera en genom att ange supportkoden som du fick av en administratör. På en server kan även ”passquorum user passcode” skapa en supportkod.
 sign-in-have-passcode = Jag har en supportkod
 sign-in-passcode-hint = Bara om ditt lösenord eller en metod har låsts eller stängts av. Du får supportkoden av en administratör och den fungerar en gång.
-sign-in-other-factors = Andra sätt
 sign-in-enrol = Registrera en ny metod
 sign-in-no-ticket = Webbläsaren skickade ingen Kerberos-biljett. Den behöver en inloggning i domänen och måste lita på den här webbplatsen. Välj ett annat sätt eller kontakta en administratör.
 sign-in-ticket-refused = Webbläsarens Kerberos-biljett nekades. Välj ett annat sätt. En administratör hittar orsaken i granskningsloggen.

@@ -918,7 +918,6 @@ sign-in-second-factor = 您的账户需要第二验证因素才能使用此站�
 sign-in-passcode-lead = 要注册验证方式，请输入管理员提供的临时访问码。也可以在服务器上运行“passquorum user passcode”来创建临时访问码。
 sign-in-have-passcode = 我有临时访问码
 sign-in-passcode-hint = 仅在您的密码或验证方式被锁定或关闭时使用。临时访问码由管理员提供，只能使用一次。
-sign-in-other-factors = 其他方式
 sign-in-enrol = 注册新的验证方式
 sign-in-no-ticket = 浏览器未发送 Kerberos 票证。您需要已登录到域，且浏览器必须信任此站点。请选择其他方式，或联系管理员。
 sign-in-ticket-refused = 浏览器的 Kerberos 票证被拒绝。请选择其他方式。管理员可在审核日志中查找原因。

@@ -918,7 +918,6 @@ sign-in-second-factor = 您的帳戶需要第二驗證因素才能使用此網�
 sign-in-passcode-lead = 若要註冊驗證方法，請輸入系統管理員提供的臨時存取碼。也可以在伺服器上執行「passquorum user passcode」來建立臨時存取碼。
 sign-in-have-passcode = 我有臨時存取碼
 sign-in-passcode-hint = 只有在您的密碼或驗證方法遭到鎖定或關閉時才使用。臨時存取碼由系統管理員提供，只能使用一次。
-sign-in-other-factors = 其他方式
 sign-in-enrol = 註冊新的驗證方法
 sign-in-no-ticket = 瀏覽器未傳送 Kerberos 票證。您需要已登入網域，且瀏覽器必須信任此網站。請選擇其他方式，或洽詢系統管理員。
 sign-in-ticket-refused = 瀏覽器的 Kerberos 票證遭拒。請選擇其他方式。系統管理員可在稽核記錄中找到原因。

@@ -175,6 +175,12 @@ async fn render_page(
     }
     // The history is masked and its reading is audited, as in reports. The window's details show names in any case.
     let mut recent_names = OperatorNames::resolve(ports, &state, &recent, PersonalData::Shown).await;
+    let further = records
+        .iter()
+        .filter_map(|(_, flat)| *flat)
+        .flat_map(|flat| flat.record.subjects().skip(1))
+        .collect();
+    recent_names.add_people(ports, &state, further).await;
     let mut stored_names = OperatorNames::resolve(ports, &state, &stored, ports.personal_data()).await;
     recent_names.mark_namesakes(&mut stored_names);
     if let Some(first) = stored.last() {

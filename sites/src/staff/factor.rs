@@ -11,16 +11,18 @@ use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use http::HeaderValue;
-use passquorum_domain::policy::workflow::Factor;
+
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::MessageKey;
-use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SignInContext};
+use passquorum_sites_engine::staff::sign_in::{
+    FactorOutcome, FactorPage, OTHER_FACTOR, PendingSignIn, SignInContext,
+};
 use passquorum_sites_engine::visitor::session::{SealedCookie, StaffSession};
-use passquorum_sites_engine::visitor::step_form::StepForm;
+use passquorum_sites_engine::visitor::step_form::{StepButton, StepForm};
 
 #[derive(Template)]
 #[template(path = "admin/sign_in_factor.html")]
@@ -30,7 +32,7 @@ struct SignInFactorPage {
     user_name: String,
     is_second: bool,
     form: StepForm,
-    other_factors: Vec<(Factor, String)>,
+
     problems: FieldErrors,
 }
 
@@ -125,6 +127,10 @@ async fn render_form(
         .map_err(|error| with_retry_link(site, error))?;
     CallbackTarget { action: factor_path(site).to_owned(), marker: String::new() }
         .rewrite_issuer_link(app, request, &mut form);
+    form.buttons.extend(other_factors.into_iter().map(|(factor, label)| StepButton {
+        value: Some(factor.to_string()),
+        ..StepButton::new(OTHER_FACTOR, label)
+    }));
     let page = PageLayout::new(app, request, site, MessageKey("sign-in"))?;
     let status = form_status(&problems);
     render_with_status(
@@ -135,7 +141,7 @@ async fn render_form(
             user_name: name,
             is_second: is_second_factor,
             form,
-            other_factors,
+
             problems,
         },
     )

@@ -66,7 +66,7 @@ codes! {
     Unauthenticated = "PQ-UNAUTHENTICATED", "You are not signed in, or the token is not valid.",
         "Sign in, or send a valid bearer token.";
     Forbidden = "PQ-FORBIDDEN", "The signed-in user or the token is not allowed to do this.",
-        "Ask an administrator for the right role or scope.";
+        "Do what the message says. If it names no cause, ask an administrator for the right role or scope.";
     Csrf = "PQ-CSRF", "The form does not carry the token of this browser's session; nothing was done.",
         "Load the page again and repeat the step.";
     SessionExpired = "PQ-SESSION-EXPIRED", "The session has expired or is not valid.",

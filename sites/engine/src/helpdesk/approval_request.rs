@@ -138,6 +138,15 @@ pub(super) async fn request(
     let task_names: Vec<_> = tasks.iter().map(ToString::to_string).collect();
     let mut note = format!("{}: {}; {reason}", context.audit_note(&user), task_names.join(", "));
     note.extend(terms.to.iter().map(|to| format!("; to {to}")));
+    note.extend(terms.valid_from.map(|day| format!(" from {day}")));
+    let state = ports.consensus.local_state();
+    let exact = [
+        (HelpdeskTask::RemoveMethod, !terms.methods.is_empty()),
+        (HelpdeskTask::UnlockProfile, terms.clear_objection),
+    ];
+    for (task, _) in exact.into_iter().filter(|(_, is_exact)| *is_exact) {
+        note = format!("{note}; {}", terms.describe(task, ports, &state, user.subject));
+    }
     let details = ApprovalDetails {
         user: user.record.user.clone(),
         logon_name: user.name.clone(),

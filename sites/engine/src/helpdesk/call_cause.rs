@@ -14,6 +14,7 @@ impl TaskSubmission<'_> {
             user.policy.helpdesk.verification.is_some() && user.basis.user.methods.is_empty();
         let causes = [
             (!ability.is_registered && !had_factor, CallCause::NotRegistered),
+            (user.is_locked_by_objection() && !is_unlock, CallCause::LostMethod),
             (user.any_lock_until.is_some() || is_unlock, CallCause::Locked),
             (!ability.is_registered || has_shown_none, CallCause::LostMethod),
             (ability.outside.missing().is_some(), CallCause::TooFewOutside),

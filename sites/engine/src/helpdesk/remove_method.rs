@@ -19,8 +19,10 @@ use passquorum_domain::types::ids::CredentialId;
 pub(super) const FIELD: &str = "credential";
 
 impl PersonStatus {
+    /// A suspended method counts, since it works again once the objection is cleared.
     pub fn is_last_credential(&self, credential: &CredentialSummary) -> bool {
         credential.is_last_usable(&self.credentials)
+            && self.disputed_credentials().all(|other| other.id == credential.id)
     }
 }
 

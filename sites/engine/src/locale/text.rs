@@ -20,7 +20,7 @@ pub fn task_label(task: HelpdeskTask) -> MessageKey {
         HelpdeskTask::UnlockAccount => MessageKey("unlock-account"),
         HelpdeskTask::EnableAccount => MessageKey("enable-account"),
         HelpdeskTask::RemoveMethod => MessageKey("lost-method"),
-        HelpdeskTask::SendFirstPasswordLink => MessageKey("link-send"),
+        HelpdeskTask::SendFirstPasswordLink => MessageKey("link-notice-task"),
     }
 }
 

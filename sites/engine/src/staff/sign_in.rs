@@ -17,7 +17,7 @@ use crate::users::standing::claims;
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 pub use password::{parse_credentials, sign_in};
-pub(crate) use pending::OTHER_FACTOR_FIELD as OTHER_FACTOR;
+pub use pending::OTHER_FACTOR_FIELD as OTHER_FACTOR;
 pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, seal_first_admin_cookie};
 pub use session_check::{
     SessionCheck, check_session, find_session_member, lacks_helpdesk_factor, resolve_rights,

@@ -75,6 +75,12 @@ impl OperatorNames {
         Self::add_logon_names(ports, state, people, PersonalData::Shown, BTreeMap::new()).await
     }
 
+    /// Also names these people. An entry has only the first user of its record.
+    pub async fn add_people(&mut self, ports: &Ports, state: &RealmState, people: BTreeSet<KeyedHash>) {
+        let names = std::mem::take(&mut self.names);
+        self.names = Self::add_logon_names(ports, state, people, PersonalData::Shown, names).await.names;
+    }
+
     /// Takes the name in the census, or else the one with which the person last proved who they are.
     async fn add_logon_names(
         ports: &Ports,

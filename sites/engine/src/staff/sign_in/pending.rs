@@ -52,7 +52,7 @@ const SIGN_IN_TIMEOUT: Span = Span::seconds(10);
 /// The most characters of a name that the cookie keeps.
 const MAX_NAME_LEN: usize = 100;
 /// The field with which the user chooses another factor.
-pub(crate) const OTHER_FACTOR_FIELD: &str = "other-factor";
+pub const OTHER_FACTOR_FIELD: &str = "other-factor";
 /// The button with which a user who has lost their factors begins to register one.
 const ENROL_BUTTON: &str = "enrol";
 
