@@ -24,6 +24,7 @@ mod content;
 mod files;
 pub mod folder;
 mod locate;
+mod missing_ids;
 mod notation;
 mod off;
 mod parse;
@@ -101,6 +102,21 @@ impl fmt::Display for TreeProblem {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub struct ParseTreeError(pub Vec<TreeProblem>);
 
+impl ParseTreeError {
+    /// Gives the lines that the problems have in these files, which were rewritten before they were parsed.
+    fn with_lines_of(mut self, originals: &BTreeMap<String, String>, parsed: &ConfigTree) -> Self {
+        for problem in &mut self.0 {
+            if let Some((original, text)) = originals.get(&problem.file).zip(parsed.0.get(&problem.file))
+                && original != text
+            {
+                problem.line =
+                    problem.line.and_then(|line| locate::line_of(original, &locate::field_at(text, line)?));
+            }
+        }
+        self
+    }
+}
+
 impl fmt::Display for ParseTreeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("the tree is not a valid configuration; nothing was changed")?;
@@ -142,7 +158,9 @@ impl ConfigTree {
         current: &RealmConfig,
         defaults: Option<SafeDefaults>,
     ) -> Result<ParsedTree, ParseTreeError> {
-        parse::parse_tree(self, current, defaults)
+        let complete = self.with_ids(current);
+        parse::parse_tree(&complete, current, defaults)
+            .map_err(|error| error.with_lines_of(&self.0, &complete))
     }
 }
 

@@ -49,7 +49,7 @@ pub use backup::{
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use change::{Clearable, ForceArgs};
 pub use checks::{DoctorArgs, StatusArgs};
-pub use config::{ApplyArgs, PlanArgs, PlanTreeArgs, RollbackArgs, SetConfigArgs, TreeArgs};
+pub use config::{ApplyArgs, GetConfigArgs, PlanArgs, PlanTreeArgs, RollbackArgs, SetConfigArgs, TreeArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
 pub use connection::{ConnectionArgs, ConnectionCommand};
 pub use demo::DemoArgs;
@@ -85,7 +85,7 @@ pub use sealed_file::{OpenArgs, SealArgs};
 pub use spe::DiagnoseArgs;
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::{FinaliseArgs, UpgradeCommand};
-pub use user::{ImportContactsArgs, UserCommand};
+pub use user::{ImportContactsArgs, UnlockArgs, UserCommand};
 pub use webhooks::WebhooksCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
@@ -361,6 +361,8 @@ pub struct TokenArgs {
 pub enum ConfigCommand {
     /// Print the configuration, or a past revision of it, as JSON; its secrets are encrypted.
     Show(ShowArgs),
+    /// Print one setting, such as: config get general.session
+    Get(GetConfigArgs),
     /// Change one setting, such as: config set general.session 20m
     Set(SetConfigArgs),
     /// Write the configuration to a JSON file, or to a tree: a folder of TOML files for editing and version control.
@@ -376,7 +378,7 @@ pub enum ConfigCommand {
     /// Compare a tree with the configuration. Unlike `config plan` it tests nothing, and needs only the scope read.
     #[command(after_help = "Exit codes: 0 they are equal, 2 they differ, 1 failed.")]
     Diff(TreeArgs),
-    /// Apply a folder from `config export --tree`, unless the realm's configuration has changed since the export.
+    /// Apply a patch, or a folder from `config export --tree` unless the realm's configuration has changed since the export.
     Apply(ApplyArgs),
     /// List the stored revisions: number, time, author, changes and comment.
     #[command(visible_alias = "list")]

@@ -287,7 +287,24 @@ fn format_date(at: Timestamp) -> String {
     utc::strftime(at, "%Y-%m-%d").unwrap_or_else(|| "?".to_owned())
 }
 
-fn find_connection<'a>(config: &'a RealmConfig, input: &str) -> Result<&'a DomainConnection, CliError> {
+fn find_connection<'a>(
+    config: &'a RealmConfig,
+    input: Option<&str>,
+) -> Result<&'a DomainConnection, CliError> {
+    let domains: Vec<_> = config.user_connections().collect();
+    let input = match (input, domains.as_slice()) {
+        (Some(input), _) => input,
+        (None, [only]) => return Ok(*only),
+        (None, []) => {
+            return Err(CliError::usage(
+                "the realm has no domain yet; add one with passquorum connection set",
+            ));
+        }
+        (None, _) => {
+            let aliases: Vec<_> = domains.iter().map(|domain| escape_controls(&domain.alias)).collect();
+            return Err(CliError::usage(format!("choose a domain with --domain: {}", aliases.join(", "))));
+        }
+    };
     let id_and_name = |connection: &DomainConnection| [connection.id.to_string(), connection.alias.clone()];
     show::find_for_option(&config.connections, id_and_name, input, "--domain", "connection set")
 }

@@ -3,7 +3,7 @@
 
 use super::content::deserialize_file;
 use super::files::TreeFile;
-use super::locate::{field_at, line_of};
+
 use super::write::serialize_file;
 use super::{ConfigTree, ParseTreeError, ParsedTree, TREE_FILE, TreeProblem};
 use passquorum_domain::config::written::SafeDefaults;
@@ -50,15 +50,7 @@ impl ConfigTree {
         let (merged, originals) = self
             .merge_parts(current, parts, keep, defaults)
             .map_err(|problem| ParseTreeError(vec![problem]))?;
-        merged.parse(current, defaults).map_err(|mut error| {
-            for problem in &mut error.0 {
-                if let Some((original, text)) = originals.get(&problem.file).zip(merged.0.get(&problem.file))
-                {
-                    problem.line = problem.line.and_then(|line| line_of(original, &field_at(text, line)?));
-                }
-            }
-            error
-        })
+        merged.parse(current, defaults).map_err(|error| error.with_lines_of(&originals, &merged))
     }
 
     /// Also returns the former text of each file that `keep` has rewritten.

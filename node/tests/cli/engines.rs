@@ -29,7 +29,7 @@ async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed
     std::fs::write(&settings, format!("{original}\n[storage]\nengine = 'sled'\n")).unwrap();
     realm.restart(2).await;
     until_shown(&realm, 1, ["journal", "sled", "journal"]).await;
-    let table = run(&["status", "--dir", &dir]).out;
+    let table = run(&["status", "--verbose", "--dir", &dir]).out;
     assert!(table.lines().any(|row| row.contains("node-2") && row.contains(" sled ")), "{table}");
 
     for victim in [1, 3] {

@@ -30,7 +30,7 @@ async fn reviews_and_refused_commands_change_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(dir.path(), &["--nodes", "1"]).await;
     let before = output(&realm, "config safeguards --json");
-    assert!(output(&realm, "status").contains("run: passquorum config safeguards"));
+    assert!(!output(&realm, "status").contains("safeguards"), "what is off is the realm's choice");
     assert!(output(&realm, "config safeguards").contains("off       second-person"));
     let review = output(&realm, "config safeguards --apply --dry-run --yes");
     assert!(review.contains("turn on   second-person"), "{review}");

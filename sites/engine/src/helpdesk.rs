@@ -42,6 +42,7 @@ mod staff_approvers;
 mod task_advice;
 mod tasks;
 mod ticket_number;
+pub mod unattended_unlock;
 pub mod user_path;
 mod verification;
 pub mod workflow;

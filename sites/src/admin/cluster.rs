@@ -2,6 +2,7 @@
 //! figures. The page works without a quorum, since that is when operators need it most.
 
 pub mod diagram;
+mod joining;
 pub(super) mod node_url;
 
 use super::context::AdminContext;
@@ -12,6 +13,7 @@ use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
 use diagram::ClusterDiagram;
+use joining::JoinAddresses;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{
@@ -40,6 +42,7 @@ struct ClusterPage {
     menu_path: &'static str,
     notice: PageNotice,
     expiries: BTreeSet<(Timestamp, String)>,
+    joining: Option<JoinAddresses>,
     view: ClusterOverview,
 }
 
@@ -237,6 +240,8 @@ pub(super) async fn show_cluster(
         menu_path: PAGE_PATH,
         notice,
         expiries: if may_view_realm(&context) { list_expiries(&context) } else { BTreeSet::new() },
+        joining: JoinAddresses::find(&context.app.ports.consensus.status())
+            .filter(|_| may_view_realm(&context)),
         view: build_overview(&context),
     })
 }

@@ -98,8 +98,8 @@ fn mirror_section(config: &RealmConfig) -> FormSection {
     let connection = mirror.and_then(|mirror| config.connection(mirror.connection));
     let alias = connection.map_or("", |connection| connection.alias.as_str()).to_owned();
     FormSection::new(
-        "Legacy clients",
-        "Legacy clients find the nodes through objects in Active Directory: a storage container and a service connection point for each node. The leader maintains these objects. Everyone in the domain can read them. Leave the container empty to publish nothing.",
+        "Clients",
+        "Clients on users' computers, also those of One Identity Password Manager, find the nodes through objects in Active Directory: a storage container and a service connection point for each node. The leader maintains these objects. Everyone in the domain can read them. Leave the container empty to publish nothing.",
         vec![
             setting_inputs::custom_input(
                 MIRROR_PREFIX,
@@ -176,10 +176,8 @@ fn read_mirror(fields: &mut FormReader, current: &RealmConfig) -> Option<MirrorS
     };
     let connection = connection.map(|connection| connection.id);
     if connection.is_none() {
-        fields.add_problem(
-            CONNECTION_FIELD,
-            "no Active Directory domain has this alias, and legacy clients need one",
-        );
+        fields
+            .add_problem(CONNECTION_FIELD, "no Active Directory domain has this alias, and clients need one");
     }
     let container = DistinguishedName::parse(&input);
     if let Err(error) = &container {

@@ -45,7 +45,7 @@ pub(super) const SECTIONS: &[MenuSection] = &[
             (passwords::SYSTEMS_PATH, "Connected systems"),
             ("/admin/mail", "Email"),
             ("/admin/webhooks", "Webhooks"),
-            ("/admin/directory", "Legacy clients"),
+            ("/admin/directory", "Clients"),
         ],
     },
     MenuSection {

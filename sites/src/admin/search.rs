@@ -106,7 +106,7 @@ const TOPICS: &[[&str; 4]] = &[
     ["Backups", "Dashboard", "/admin/#backups", "back up schedule restore"],
     ["Undo a change", "History", "/admin/history", "revert rollback roll back revision"],
     ["Who changed a setting", "History", "/admin/history", "settings configuration"],
-    ["Add a node", "Manual", "/admin/manual?on=nodes#everyday-tasks", "join voter cluster"],
+    ["Add a node", "Cluster", "/admin/nodes#add-node", "join voter cluster"],
     ["Unregistered users", "Reports", "/admin/reports/show?report=must-register", "not registered invite"],
     ["Who reset a password", "Reports", "/admin/reports/show?report=resets", ""],
     [

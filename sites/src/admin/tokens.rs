@@ -36,7 +36,7 @@ pub(super) const PAGE_PATH: &str = "/admin/tokens";
 const DEFAULT_TTL_DAYS: u64 = 90;
 
 /// The scopes that this page offers, with their descriptions.
-const SCOPE_OPTIONS: [(ApiScope, &str); 9] = [
+const SCOPE_OPTIONS: [(ApiScope, &str); 10] = [
     (ApiScope::Read, "See the status, the configuration and the audit log."),
     (ApiScope::Labels, "Read and write labels: short named values that are stored in the realm."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
@@ -46,6 +46,7 @@ const SCOPE_OPTIONS: [(ApiScope, &str); 9] = [
     ),
     (ApiScope::Workflows, "Run self-service workflows for users."),
     (ApiScope::Helpdesk, "Run helpdesk actions for operators who sign in through the API client."),
+    (ApiScope::Unlock, "Unlock accounts that the domain has locked, three times a day for each user."),
     (ApiScope::FirstPassword, "Send new employees a link for their first password, to any address."),
     (ApiScope::Contacts, "Record the private address or number that personnel has for each user."),
     (ApiScope::Reports, "Read reports, including the names of users and the audit log."),

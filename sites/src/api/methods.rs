@@ -133,7 +133,7 @@ pub(super) async fn report_methods(
     }))
 }
 
-fn parse_login_name(name: &str) -> Result<LoginName, ApiError> {
+pub(super) fn parse_login_name(name: &str) -> Result<LoginName, ApiError> {
     LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
 }
 

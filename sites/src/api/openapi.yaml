@@ -19,7 +19,7 @@ info:
     `profiles` brings in the answers with which a password is reset. Keep such tokens as the realm itself, and give programs that
     only watch `read` alone. `workflows` leads to no more than a stranger with a browser can do, and `helpdesk` to nothing without an
     operator who signs in. `first-password` can take over accounts that are new and have never logged on. `contacts` chooses where
-    a user's second proof from outside goes, after seven days in which they can object. `reports` changes
+    a user's second proof from outside goes, after seven days in which they can object. `unlock` gives a guesser of passwords new tries, three times a day. `reports` changes
     nothing, but shows the names of users and the details of the audit.
 
     **Refusals** are `application/problem+json` (RFC 9457) with a stable `code`; `passquorum doctor --explain CODE` tells of
@@ -2434,6 +2434,29 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/users/unlock:
+    post:
+      operationId: unlockAccount
+      tags: [profiles]
+      summary: Unlocks an account that the domain has locked, without an operator, and notifies the user.
+      description: |
+        It ends no self-service lock or suspension. It is refused with 403 for a privileged account, while an objection is open, unless the
+        user's policy lets operators unlock, and after three for the user within 24 hours. Below feature level 12 it is refused with 409.
+      security: [{token: [unlock]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UnlockRequest'}}}}
+      responses:
+        '200': {description: The directory shows the account as unlocked., content: {application/json: {schema: {$ref: '#/components/schemas/UnlockedAccount'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/users/count:
     get:
       operationId: countUsers
@@ -2769,7 +2792,7 @@ components:
     Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
     Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
     Role: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner]}
-    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports, contacts], description: What a token may be used for.}
+    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports, contacts, unlock], description: What a token may be used for.}
     Fence:
       type: object
       additionalProperties: false
@@ -3317,6 +3340,22 @@ components:
         language: {type: [string, 'null'], description: 'The language of the message, such as de.'}
         ticket: {$ref: '#/components/schemas/TicketNumber'}
       examples: [{name: alice, to: alice@home.example, valid_from: '2027-03-01'}]
+    UnlockRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'Logon name, user principal name or email address.'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+      examples: [{name: alice, ticket: INC-4711}]
+    UnlockedAccount:
+      type: object
+      additionalProperties: false
+      required: [user, was_locked]
+      properties:
+        user: {type: string}
+        was_locked: {type: boolean}
+      examples: [{user: 'CORP\alice', was_locked: true}]
     SentLink:
       type: object
       additionalProperties: false
@@ -5018,7 +5057,7 @@ components:
         - type: object
           additionalProperties: false
           required: [found, dn, domain, policies, verdict]
-          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, standing: {$ref: '#/components/schemas/UserStanding'}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, account_locked: {type: boolean, description: Whether the domain has locked the account.}, standing: {$ref: '#/components/schemas/UserStanding'}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
     UserStanding:
       type: object
       additionalProperties: false

@@ -25,6 +25,7 @@ const PROFILES_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Profiles);
 const BACKUP_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Backup);
 const WORKFLOWS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
 const FIRST_PASSWORD_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::FirstPassword);
+const UNLOCK_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Unlock);
 const CONTACTS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Contacts);
 const REPORTS_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Reports);
 const HELPDESK_SCOPE: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
@@ -288,6 +289,9 @@ pub const ROUTES: &[ApiRoute] = &[
     }),
     route(Method::POST, "/api/v1/users/forget-claim", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(users::forget_claim)
+    }),
+    route(Method::POST, "/api/v1/users/unlock", UNLOCK_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(users::unlock_account)
     }),
     route(Method::GET, "/api/v1/users/count", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(profiles::count_users)

@@ -26,6 +26,7 @@ mod saving;
 mod stale_node;
 mod steps;
 mod tokens;
+mod unlock;
 mod upgrade;
 mod webhooks;
 

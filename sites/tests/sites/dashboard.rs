@@ -45,18 +45,6 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
 }
 
 #[tokio::test]
-async fn the_dashboard_counts_the_safeguards_that_are_off() {
-    let world = World::new();
-    let config = RealmConfig::clone(world.consensus.state().config().unwrap());
-    let count = passquorum_sites_engine::configuration::safeguards::count_off(&config);
-    assert!(first_page(&world).await.contains(&format!("safeguards that are off: {count}.")));
-    let mut policy = config.policies[0].clone();
-    policy.safeguards.registration_inside_only = true;
-    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
-    assert!(first_page(&world).await.contains(&format!("safeguards that are off: {}.", count - 1)));
-}
-
-#[tokio::test]
 async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_its_charts() {
     let world = World::new();
     let page = first_page(&world).await;

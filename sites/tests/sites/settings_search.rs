@@ -77,7 +77,7 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
         ("backup", "/admin/#backups".to_owned()),
         ("who+changed+settings", "/admin/history".to_owned()),
         ("undo", "/admin/history".to_owned()),
-        ("add+node", "/admin/manual?on=nodes#everyday-tasks".to_owned()),
+        ("add+node", "/admin/nodes#add-node".to_owned()),
         ("unregistered", "/admin/reports/show?report=must-register".to_owned()),
         ("who+reset", "/admin/reports/show?report=resets".to_owned()),
         ("extend+deadline", "/admin/reports/show?report=must-register".to_owned()),

@@ -198,7 +198,7 @@ async fn looks_on_at_a_terminal(service: &Service) {
     };
     let ended = wait::within("the view is shown and ends", LIMIT, watching).await.unwrap();
     assert_eq!(ended.code(), Some(0), "{shown}");
-    for part in ["\x1b[?1049h", "leader 1   term", "NOTE: The cluster depends on", "\x1b[?1049l"] {
+    for part in ["\x1b[?1049h", "leader 1   quorum", "NOTE: The cluster depends on", "\x1b[?1049l"] {
         assert!(shown.contains(part), "{part:?} is not in {shown:?}");
     }
 }

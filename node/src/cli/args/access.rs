@@ -24,9 +24,9 @@ pub struct AccessArgs {
     /// Which site.
     #[arg(long, value_enum)]
     pub site: SiteRole,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
     /// A group whose members may use the site; can be repeated; '' for none.
     #[arg(long = "group", value_name = "DN", required = true)]
     pub groups: Vec<String>,

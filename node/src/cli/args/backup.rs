@@ -148,6 +148,9 @@ pub struct VerifyArgs {
     /// What opens it.
     #[command(flatten)]
     pub open: OpenArgs,
+    /// Also show its log position, and the number of records in each table.
+    #[arg(long)]
+    pub verbose: bool,
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,

@@ -9,6 +9,9 @@ pub struct StatusArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
+    /// Also show log positions, the term, the feature level, storage engines and the names for load balancers.
+    #[arg(long)]
+    pub verbose: bool,
     /// Refresh every second until Ctrl-C; with --json, print one line each time.
     #[arg(long)]
     pub watch: bool,

@@ -24,7 +24,11 @@ pub struct TreeArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The folder that `config export --tree` wrote.
-    pub tree: PathBuf,
+    #[arg(required_unless_present = "patch")]
+    pub tree: Option<PathBuf>,
+    /// Instead of a tree, a JSON file with only what is to change, as PATCH /api/v1/config takes it. It fits any realm.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["tree", "only", "keep"])]
+    pub patch: Option<PathBuf>,
     /// Take only this part, such as policies/finance or mail.toml, and match its objects by id or name. The tree may be another
     /// realm's. May be repeated.
     #[arg(long, value_name = "PART")]
@@ -62,14 +66,23 @@ pub struct ApplyArgs {
     pub force: ForceArgs,
 }
 
+/// `config get`.
+#[derive(Debug, Clone, Args)]
+pub struct GetConfigArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The setting's path, as `config set` takes it.
+    pub key: String,
+}
+
 /// `config set`.
 #[derive(Debug, Clone, Args)]
 pub struct SetConfigArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The setting's path in `config show`, such as policies.Finance.lockout.threshold. Give an item of a list by its name, or
-    /// by its id if the name has a dot.
+    /// The setting's path in `config show`, such as policies.Finance.lockout.threshold. Give an item of a list by its name.
     pub key: String,
     /// The new value: JSON, such as 3, true or null, or else a text, such as 20m.
     #[arg(allow_negative_numbers = true)]

@@ -17,9 +17,9 @@ pub enum DirectoryCommand {
     Adopt {
         #[command(flatten)]
         output: OutputArgs,
-        /// The alias of the domain connection.
+        /// The alias of the domain connection [default: the only one]
         #[arg(long = "domain")]
-        alias: String,
+        alias: Option<String>,
         /// The DN in the configuration, or the DN that the object had when it was deleted.
         #[arg(value_parser = parse_dn, required_unless_present = "all", conflicts_with = "all")]
         dn: Option<DistinguishedName>,
@@ -50,9 +50,9 @@ pub struct CheckArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
     /// Check the rights on users below this OU; can be repeated [default: the OUs that the policies serve]
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub ou: Vec<DistinguishedName>,
@@ -70,9 +70,9 @@ pub struct SelftestArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
     /// The OU for the test's users and groups. The service account needs its usual rights there.
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub ou: DistinguishedName,
@@ -201,9 +201,9 @@ pub struct AccountArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
     /// The service account: DN, UPN or DOMAIN\name [default: the current one]
     #[arg(long = "account")]
     pub bind_name: Option<String>,

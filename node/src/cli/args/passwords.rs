@@ -44,7 +44,7 @@ pub struct AgentSettingsArgs {
     /// Which node to ask.
     #[command(flatten)]
     pub local: DataDirArgs,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
 }

@@ -66,9 +66,9 @@ pub struct PolicyArgs {
     /// The policy's name.
     #[arg(long)]
     pub name: String,
-    /// The alias of the domain connection.
+    /// The alias of the domain connection [default: the only one]
     #[arg(long = "domain")]
-    pub alias: String,
+    pub alias: Option<String>,
     /// Apply the policy to the users in and below this OU; can be repeated.
     #[arg(long = "ou", value_name = "DN")]
     pub ous: Vec<String>,

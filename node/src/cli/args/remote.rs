@@ -88,7 +88,7 @@ mod tests {
         backup list
         backup schedule off|run|set|show
         computer list|reinstate|revoke|show
-        config apply|diff|export|import|plan|revisions|rollback|safeguards|set|show
+        config apply|diff|export|get|import|plan|revisions|rollback|safeguards|set|show
         config webhook list|show
         connection list|show
         directory adopt|check|selftest|set-account
@@ -110,7 +110,7 @@ mod tests {
         token create|list|revoke|show
         upgrade finalise|status
         user clear-objection|data|erase|erase-history|first-password|forget-claim|import-contacts|import-profiles|methods
-        user migrate-profiles|passcode|password-rules|policy|remove-method|show|unregister|withdraw-passcode";
+        user migrate-profiles|passcode|password-rules|policy|remove-method|show|unlock|unregister|withdraw-passcode";
 
     fn commands_with_node(parent: &Command) -> Vec<String> {
         let mut names = Vec::new();

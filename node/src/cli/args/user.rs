@@ -13,6 +13,8 @@ pub enum UserCommand {
     Policy(ExplainArgs),
     /// Show a user's effective password rules, and where each comes from.
     PasswordRules(ExplainArgs),
+    /// Unlock an account that the domain has locked, and notify the user. At most three times a day for each user.
+    Unlock(UnlockArgs),
     #[command(flatten)]
     Methods(MethodsCommand),
     /// Record the private address or number that personnel has for each user.
@@ -25,6 +27,19 @@ pub enum UserCommand {
     EraseHistory(EraseArgs),
     #[command(flatten)]
     Profiles(ProfilesCommand),
+}
+
+/// `user unlock`.
+#[derive(Debug, Clone, Args)]
+pub struct UnlockArgs {
+    /// Which node does the work, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The user: logon name, UPN or email address.
+    pub user: String,
+    /// The number of a ticket in your service desk, for the audit log.
+    #[arg(long, value_name = "NUMBER")]
+    pub ticket: Option<String>,
 }
 
 /// `user import-contacts`.

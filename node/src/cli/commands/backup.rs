@@ -153,8 +153,12 @@ fn verify(args: &VerifyArgs) -> Result<(), CliError> {
             backup.header.realm,
             super::escape_controls(&backup.manifest.realm_name)
         ))?;
-        for (name, section) in &backup.manifest.sections {
-            print_line(&format!("{:>10} {name}", section.records))?;
+        if args.verbose {
+            let SealedFileHeader { epoch, term, index, .. } = &backup.header;
+            print_line(&format!("log index {index} in term {term}, epoch {epoch}"))?;
+            for (name, section) in &backup.manifest.sections {
+                print_line(&format!("{:>10} {name}", section.records))?;
+            }
         }
     }
     chain.map_err(|record| CliError {
@@ -164,9 +168,9 @@ fn verify(args: &VerifyArgs) -> Result<(), CliError> {
 }
 
 fn format_header(header: &SealedFileHeader) -> String {
-    let SealedFileHeader { contents, program, epoch, term, index, at, .. } = header;
+    let SealedFileHeader { contents, program, at, .. } = header;
     let at = utc::strftime(*at, "%Y-%m-%dT%H:%M:%S%.fZ").unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned());
-    format!("{contents} of {at}, log index {index} in term {term}, epoch {epoch}, by passquorum {program}")
+    format!("{contents} of {at}, by passquorum {program}")
 }
 
 fn summary_json(header: &SealedFileHeader, backup: Option<&Backup>) -> Value {

@@ -12,12 +12,15 @@ pub(super) use plan::{WARNING_FAILURE, format_differences};
 use super::objects::ObjectKind;
 use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_result};
 use crate::cli::args::{
-    ConfigCommand, ExportArgs, ImportArgs, OutputArgs, PlanArgs, SetConfigArgs, ShowArgs, WebhooksCommand,
+    ConfigCommand, ExportArgs, GetConfigArgs, ImportArgs, OutputArgs, PlanArgs, SetConfigArgs, ShowArgs,
+    WebhooksCommand,
 };
 use crate::cli::client::LocalClient;
 use http::{Method, header};
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::Schedule;
+use serde::Deserialize as _;
 use serde_json::{Value, json};
 
 pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError> {
@@ -34,6 +37,7 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
             let config = fetch(&output, revision).await?;
             print_result(output.json, &config, &format!("{config:#}"))
         }
+        ConfigCommand::Get(args) => get(&args).await,
         ConfigCommand::Set(args) => return set(&args).await,
         ConfigCommand::Export(ExportArgs { output, tree: Some(folder), .. }) => {
             tree::export(&output, &folder).await
@@ -81,6 +85,13 @@ fn print_written(output: &OutputArgs, file: &std::path::Path) -> Result<(), CliE
     )
 }
 
+async fn get(GetConfigArgs { output, key }: &GetConfigArgs) -> Result<(), CliError> {
+    let config: RealmConfig = serde_json::from_value(fetch(output, None).await?)?;
+    let value =
+        config.value_of_key(key).map_err(|problem| CliError::usage(escape_controls(&problem.to_string())))?;
+    print_result(output.json, &value, &value.as_str().map_or_else(|| format!("{value:#}"), escape_controls))
+}
+
 async fn set(
     SetConfigArgs { output, key, value, plan, comment }: &SetConfigArgs,
 ) -> Result<CliExitCode, CliError> {
@@ -88,7 +99,7 @@ async fn set(
     let config = fetch(output, None).await?;
     let value = serde_json::from_str(value)
         .unwrap_or_else(|_| json!(with_realm_zone(&config, key, value).as_ref().unwrap_or(value)));
-    let patch = key.rsplit('.').fold(value, |inner, name| json!({ name: inner })).to_string().into_bytes();
+    let patch = RealmConfig::deserialize(&config)?.patch_for_key(key, value).to_string().into_bytes();
     // What is saved must be what was planned.
     let revision = config.get("revision").map(|revision| format!("\"{revision}\"")).unwrap_or_default();
     let comment: String =

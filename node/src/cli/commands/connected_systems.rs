@@ -117,7 +117,7 @@ fn ldap_target(
         Some(SystemTarget::Scim(_)) | None => None,
     };
     let connection = match &args.connection {
-        Some(alias) => super::find_connection(config, alias)?.id,
+        Some(alias) => super::find_connection(config, Some(alias))?.id,
         None => stored.ok_or_else(|| missing_option("--domain or --scim-url"))?.connection,
     };
     if args.token_file.is_some() || args.authorities.is_some() {

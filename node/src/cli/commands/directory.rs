@@ -27,7 +27,7 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
             let client = LocalClient::new(data_dir(&output.local.dir)?);
             adopt(
                 &client,
-                &alias,
+                alias.as_deref(),
                 &dn.map_or_else(|| json!({ "all": all }), |dn| json!({ "dn": dn, "force": force })),
                 output.json,
             )
@@ -40,7 +40,12 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
     }
 }
 
-async fn adopt(client: &LocalClient, alias: &str, request: &Value, as_json: bool) -> Result<(), CliError> {
+async fn adopt(
+    client: &LocalClient,
+    alias: Option<&str>,
+    request: &Value,
+    as_json: bool,
+) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let path = format!("/api/v1/connections/{}/adopt", find_connection(&config, alias)?.id);
     let response: Value = client.post(&path, request).await?;
@@ -86,7 +91,8 @@ async fn set_account(args: AccountArgs) -> Result<(), CliError> {
     let AccountArgs { output, alias, bind_name, force } = args;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, &alias)?;
+    let connection = find_connection(&config, alias.as_deref())?;
+    let alias = super::escape_controls(&connection.alias);
     let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else {
         return Err(CliError::usage(format!("the connection {alias} has no service account")));
     };

@@ -15,6 +15,8 @@ enum ExplainResult {
     One {
         dn: String,
         domain: String,
+        #[serde(default)]
+        account_locked: bool,
         standing: SummaryText,
         policies: Vec<ExplainedPolicy>,
         verdict: VerdictText,
@@ -58,9 +60,12 @@ pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
         ExplainResult::Several => Err(CliError::unavailable(
             "more than one user has this name; use DOMAIN\\name or the user principal name",
         )),
-        ExplainResult::One { dn, domain, standing, policies, verdict } => {
+        ExplainResult::One { dn, domain, account_locked, standing, policies, verdict } => {
             print_line(&format!("{} in {}", escape_controls(&dn), escape_controls(&domain)))?;
             print_line(&format!("standing: {}", escape_controls(&standing.text)))?;
+            if account_locked {
+                print_line("the domain has locked the account; to unlock it: passquorum user unlock NAME")?;
+            }
             for (position, policy) in (1..).zip(&policies) {
                 print_line(&format!(
                     "{position}. {}: {}",

@@ -80,7 +80,7 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     }
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, &alias)?.id;
+    let connection = find_connection(&config, alias.as_deref())?.id;
     let scope = UserScope {
         connection,
         allowed_groups: parse_dn_list("--group", &groups)?,
@@ -160,7 +160,7 @@ async fn set_access(args: AccessArgs) -> Result<(), CliError> {
     }
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, &alias)?.id;
+    let connection = find_connection(&config, alias.as_deref())?.id;
     let scopes = parse_dn_list("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
     let mut staff_role = StaffRole::Helpdesk;
     let config_change = match site {

@@ -99,12 +99,12 @@ async fn print_agent_settings(
 ) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, alias)?.id;
+    let connection = find_connection(&config, alias.as_deref())?;
     let mut domains = config.general.passwords.controllers.iter();
-    let domain = domains.find(|domain| config.is_same_domain(domain.connection, connection)).ok_or_else(|| {
+    let domain = domains.find(|domain| config.is_same_domain(domain.connection, connection.id)).ok_or_else(|| {
         CliError::usage(format!(
             "the controllers of {} do not get the rules yet; name their container under Passwords on the Admin site, or in passwords.toml",
-            escape_controls(alias)
+            escape_controls(&connection.alias)
         ))
     })?;
     let ControllersResponse { realm, authority, .. } = client.get(CONTROLLERS_PATH).await?;

@@ -21,12 +21,22 @@ use progress::ProgressBar;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
+/// The configuration is read only if no domain is named, since a token for profiles may lack the scope for it.
+async fn domain_alias(output: &OutputArgs, named: Option<&str>) -> Result<String, CliError> {
+    if let Some(alias) = named {
+        return Ok(alias.to_owned());
+    }
+    let config = LocalClient::new(data_dir(&output.local.dir)?).get("/api/v1/config").await?;
+    Ok(super::find_connection(&config, None)?.alias.clone())
+}
+
 pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
+    let alias = domain_alias(&args.output, args.alias.as_deref()).await?;
     if !args.dry_run {
         backup_warning::confirm_without_backup(&args.output).await?;
     }
     let body = json!({
-        "domain": args.alias,
+        "domain": alias,
         "accept_rewritten": args.accept_rewritten,
         "dry_run": args.dry_run,
     });
@@ -36,6 +46,7 @@ pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
 }
 
 pub(super) async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
+    let alias = domain_alias(&args.output, args.alias.as_deref()).await?;
     let UserSelectionArgs { users, group, below } = &args.who;
     let selection = match (group, below) {
         (Some(group), _) => json!({ "group": group }),
@@ -48,14 +59,13 @@ pub(super) async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
         _ => users.join(", "),
     };
     if !args.dry_run && !args.yes {
-        let alias = &args.alias;
         eprint_line(&format!(
             "This removes the profiles and methods of {description} in {alias}. These users have to register again, with a temporary access code if they had a strong method."
         ));
-        confirm::require_name("the domain's alias", alias, "--yes")?;
+        confirm::require_name("the domain's alias", &alias, "--yes")?;
     }
     let body = json!({
-        "domain": args.alias,
+        "domain": alias,
         "who": selection,
         "unreadable": args.unreadable,
         "dry_run": args.dry_run,

@@ -3,11 +3,11 @@
 use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_response};
 use crate::cli::args::SafeguardsArgs;
 use crate::cli::client::LocalClient;
-use passquorum_domain::config::RealmConfig;
+
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::SafeguardsResponse;
 use passquorum_sites_engine::configuration::lost_resets::LostResets;
-use passquorum_sites_engine::configuration::safeguards::{SafeguardStatus, count_off};
+use passquorum_sites_engine::configuration::safeguards::SafeguardStatus;
 use passquorum_sites_engine::profiles::user_methods::UserPasscode;
 use serde_json::{Value, json};
 
@@ -47,13 +47,6 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
     }
     let result: Value = client.post(API_PATH, &request(false)).await?;
     print(result, render_result)
-}
-
-/// The line with which `status` names this command.
-pub(super) fn hint(config: &RealmConfig) -> Option<String> {
-    let count = count_off(config);
-    (count > 0)
-        .then(|| format!("recommended safeguards that are off: {count}; run: passquorum config safeguards"))
 }
 
 fn keep_chosen(mut response: SafeguardsResponse, args: &SafeguardsArgs) -> SafeguardsResponse {

@@ -10,7 +10,7 @@ use crate::host::data_dir::DataDir;
 use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
 use passquorum_ad_sync::mirror::MirrorStatus;
-use passquorum_domain::ports::{MemberRole, MemberStatus};
+use passquorum_domain::ports::{ClusterStatus, MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity};
 use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
@@ -26,7 +26,7 @@ pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
     let data = data_dir(&args.output.local.dir)?;
     let client = LocalClient::new(data.clone());
     if args.watch {
-        return watch::run(&client, &data, args.output.json).await.map(|()| CliExitCode::Success);
+        return watch::run(&client, &data, args).await.map(|()| CliExitCode::Success);
     }
     if args.ready {
         return check_ready(&client, args.output.json).await;
@@ -43,14 +43,12 @@ pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
             return Err(CliError { exit, message: outage.to_text() });
         }
     };
-    print_line(&if args.output.json { render_json(&status)? } else { render(&status) })?;
+    print_line(&if args.output.json { render_json(&status)? } else { render(&status, args.verbose) })?;
     if !args.output.json {
         // A DMZ node, or one that has just joined, has no configuration to show.
         let config = within(findings::CONFIG_TIMEOUT, client.get(first_steps::LOCAL_CONFIG_PATH)).await.ok();
         if let Some(step) = config.as_ref().and_then(first_steps::next_step) {
             print_line(&step.to_string())?;
-        } else if let Some(hint) = config.as_ref().filter(|_| !args.check).and_then(super::safeguards::hint) {
-            print_line(&hint)?;
         }
     }
     Ok(if args.check { check_exit_code(&status.findings) } else { CliExitCode::Success })
@@ -132,30 +130,44 @@ fn describe_mirror(mirror: &MirrorStatus) -> String {
     if matches!(mirror, MirrorStatus::Current { .. }) { "current".to_owned() } else { mirror.to_string() }
 }
 
-fn render(node_status: &NodeStatus) -> String {
-    let NodeStatus {
-        cluster: status, mirror, points, certificates, site_certificate, connected_voters, ..
-    } = node_status;
-    let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
-    let quorum = if status.quorum { "yes" } else { "NO" };
-    let verdict = format!("{}\n{}", node_status.verdict, escape_controls(&node_status.evidence));
-    let verdict = verdict.trim_end();
+/// The lines that only `--verbose` shows.
+fn render_details(node_status: &NodeStatus) -> String {
+    let NodeStatus { cluster: status, mirror, points, site_certificate, .. } = node_status;
     let (mirror, points) = if status.level < FeatureLevel::FLOOR {
         ("paused".to_owned(), "paused".to_owned())
     } else {
         (describe_mirror(mirror), points.to_string())
     };
-    let term = status.term;
-    let revision = status.revision;
-    let level = status.level;
+    let ClusterStatus { term, revision, level, .. } = status;
     let checked = status.checked.map_or_else(|| "nowhere".to_owned(), |index| index.to_string());
-    let mut out = format!(
-        "{verdict}\n\
-         leader {leader}   term {term}   quorum {quorum}   configuration revision {revision}   feature level {level}\n\
+    let [inner, dmz] = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
+    format!(
+        "term {term}   configuration revision {revision}   feature level {level}\n\
          state checked to {checked}   mirror {mirror}   certificate for browsers ends {}\n\
          service connection points {points}\n\
-         {:>4}  {:<20} {:<8} {:<15} {:>10} {:>8}  {:<11}  {:<7}  {}",
+         load balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)\n",
         site_certificate.map_or_else(|| "?".to_owned(), format_date),
+    )
+}
+
+fn render(node_status: &NodeStatus, is_verbose: bool) -> String {
+    let NodeStatus { cluster: status, certificates, connected_voters, .. } = node_status;
+    let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
+    let quorum = if status.quorum { "yes" } else { "NO" };
+    let verdict = format!("{}\n{}", node_status.verdict, escape_controls(&node_status.evidence));
+    let mut out = format!("{}\nleader {leader}   quorum {quorum}\n", verdict.trim_end());
+    if is_verbose {
+        out.push_str(&render_details(node_status));
+    }
+    let row = |[id, name, role, health, applied, lag, expiry, engine, address]: [&str; 9]| {
+        let details = if is_verbose {
+            format!(" {applied:>10} {lag:>8}  {expiry:<11}  {engine:<7}")
+        } else {
+            String::new()
+        };
+        format!("{id:>4}  {name:<20} {role:<8} {health:<15}{details}  {address}")
+    };
+    out.push_str(&row([
         "node",
         "name",
         "role",
@@ -164,8 +176,8 @@ fn render(node_status: &NodeStatus) -> String {
         "lag",
         "certificate",
         "engine",
-        "address"
-    );
+        "address",
+    ]));
     for member in &status.members {
         let role = match member.role {
             MemberRole::Voter if member.leader => "leader",
@@ -173,18 +185,18 @@ fn render(node_status: &NodeStatus) -> String {
             MemberRole::Learner => "learner",
         };
         let number = |value: Option<u64>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
-        let applied = number(member.applied);
-        let lag = number(member.lag);
-        let health = MemberHealth::for_member(member, status).as_str();
-        let at = member_address(member, &status.members);
-        let engine = member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string());
-        let id = member.id.0;
-        let name = &member.name;
-        let expiry = certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| format_date(*end));
-        let _ = write!(
-            out,
-            "\n{id:>4}  {name:<20} {role:<8} {health:<15} {applied:>10} {lag:>8}  {expiry:<11}  {engine:<7}  {at}"
-        );
+        out.push('\n');
+        out.push_str(&row([
+            &member.id.to_string(),
+            &member.name,
+            role,
+            MemberHealth::for_member(member, status).as_str(),
+            &number(member.applied),
+            &number(member.lag),
+            &certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| format_date(*end)),
+            &member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string()),
+            member_address(member, &status.members),
+        ]));
         match member.joined_as {
             Some(NodeRole::SiteLearner) => out.push_str("  site learner"),
             Some(NodeRole::DmzLearner) => out.push_str("  DMZ node"),
@@ -201,12 +213,9 @@ fn render(node_status: &NodeStatus) -> String {
         }
     }
     let _ = write!(out, "\n{}", describe_spare_voters(status));
-    let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
-    let [inner, dmz] = ROLE_PER_NETWORK.map(PeerIdentity::shared_name);
-    let _ = write!(
-        out,
-        "\nload balancers may check certificates for {inner}, in the DMZ for {dmz} (ops/haproxy/haproxy.cfg)"
-    );
+    if is_verbose || status.members.iter().any(|member| member.placement.zone.is_some()) {
+        let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
+    }
     if let Some(connected_voters) = connected_voters {
         let connected_voters: Vec<String> = connected_voters.iter().map(ToString::to_string).collect();
         let connected_voters =
@@ -266,7 +275,8 @@ mod tests {
             "impact": "No resets.", "remedy": "Enter it.", "diagnostic": "data\n52e" });
         let status =
             node_status(&json!([]), &json!({ "verdict": "Users cannot reset", "findings": [finding] }));
-        let text = render(&status);
+        let text = render(&status, false);
+        assert!(!text.contains("term ") && render(&status, true).contains("term 1"), "{text}");
         let expected = "\nERROR: Refused. [bind-refused]\n    Affects node 2. No resets.\n    Diagnostic: data\\n52e\n    Enter it.";
         assert!(text.starts_with("Users cannot reset\nleader 1") && text.ends_with(expected), "{text}");
         assert_eq!(check_exit_code(&status.findings).code(), 2);
@@ -295,7 +305,7 @@ mod tests {
             member(2, "https://pw.corp.example"),
             member(3, "https://n3")
         ]);
-        let shown = render(&node_status(&shared, &json!({})));
+        let shown = render(&node_status(&shared, &json!({})), false);
         for address in ["n1.corp.example:7400", "n2.corp.example:7400", "https://n3"] {
             assert!(shown.contains(address), "{shown}");
         }

@@ -2,11 +2,12 @@
 
 use super::profiles::methods::{self, print_credentials};
 use super::{
-    CliError, contacts, data_dir, escape_controls, explain, passwords, person, print_line, print_result,
-    profiles,
+    CliError, contacts, data_dir, escape_controls, explain, passwords, person, print_line, print_response,
+    print_result, profiles,
 };
-use crate::cli::args::{ExplainArgs, ProfilesCommand, UserCommand};
+use crate::cli::args::{ExplainArgs, ProfilesCommand, UnlockArgs, UserCommand};
 use crate::cli::client::LocalClient;
+use passquorum_sites_engine::helpdesk::unattended_unlock::UnlockedAccount;
 use serde_json::{Value, json};
 
 pub(super) async fn run(command: UserCommand) -> Result<(), CliError> {
@@ -14,6 +15,7 @@ pub(super) async fn run(command: UserCommand) -> Result<(), CliError> {
         UserCommand::Show(args) => show(&args).await,
         UserCommand::Policy(args) => explain::run(&args).await,
         UserCommand::PasswordRules(args) => passwords::explain(&args).await,
+        UserCommand::Unlock(args) => unlock(&args).await,
         UserCommand::Methods(command) => methods::run(command).await,
         UserCommand::ImportContacts(args) => contacts::import(&args).await,
         UserCommand::ForgetClaim(args) => forget_claim(&args).await,
@@ -23,6 +25,14 @@ pub(super) async fn run(command: UserCommand) -> Result<(), CliError> {
         UserCommand::Profiles(ProfilesCommand::Unregister(args)) => profiles::unregister(&args).await,
         UserCommand::Profiles(ProfilesCommand::Import(args)) => profiles::import(&args).await,
     }
+}
+
+async fn unlock(UnlockArgs { output, user, ticket }: &UnlockArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let response = client.post("/api/v1/users/unlock", &json!({ "name": user, "ticket": ticket })).await?;
+    print_response(output, response, |UnlockedAccount { user, was_locked }| {
+        Ok(vec![format!("{user} {}", if was_locked { "is unlocked" } else { "was not locked" })])
+    })
 }
 
 async fn forget_claim(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {

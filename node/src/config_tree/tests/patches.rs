@@ -169,3 +169,48 @@ fn a_patch_that_would_go_on_to_another_object_is_refused() {
     let next = patch_policy(&config, json!({ "workflows": { "Register": { "hidden": true } } })).unwrap();
     assert!(next.policies[0].workflows.iter().all(|workflow| workflow.hidden == (workflow.id == id)));
 }
+
+#[test]
+fn an_object_without_an_id_is_added_once_and_then_changed() {
+    let webhook = |group: &str| json!({ "name": "SIEM", "url": "syslog+tls://siem.corp.example:6514", "events": [group] });
+    let patch = |group| json!({ "general": { "webhooks": { "-": [webhook(group)] } } });
+    let once = parts::realm(1).with_patch(&patch("accounts"), defaults()).unwrap();
+    assert_eq!(once.with_patch(&patch("accounts"), defaults()).unwrap(), once);
+    let changed = once.with_patch(&patch("nodes"), defaults()).unwrap();
+    let ([first], [second]) = (&once.general.webhooks[..], &changed.general.webhooks[..]) else {
+        panic!("{changed:?}")
+    };
+    assert_eq!((first.id, json!(second.events)), (second.id, json!(["nodes"])));
+}
+
+#[test]
+fn a_tree_without_ids_means_the_same_objects() {
+    let config = parts::realm(1);
+    let mut tree = ConfigTree::from_config(&config, defaults()).unwrap();
+    let expected = tree.parse(&config, defaults()).unwrap();
+    for (_, text) in tree.0.iter_mut().filter(|(path, _)| path.starts_with("policies/")) {
+        *text = text.split_inclusive('\n').filter(|line| !line.starts_with("id = ")).collect();
+    }
+    assert_eq!(tree.parse(&config, defaults()).unwrap(), expected);
+    let elsewhere = RealmConfig { policies: Vec::new(), ..config };
+    let added = tree.parse(&elsewhere, defaults()).unwrap().config;
+    assert_ne!(added.policies[0].id, expected.config.policies[0].id);
+    assert_eq!(tree.parse(&added, defaults()).unwrap().config, added);
+}
+
+#[test]
+fn a_key_reaches_a_name_with_dots_and_a_misspelt_one_is_refused() {
+    let mut config = parts::realm(1);
+    config.policies[0].name = "R.and.D".to_owned();
+    let set = |key: &str, value| config.with_patch(&config.patch_for_key(key, value), defaults());
+    let key = "policies.r.and.d.lockout.threshold";
+    assert_eq!(set(key, json!(4)).unwrap().value_of_key(key).unwrap(), 4);
+    let unset = "policies.R.and.D.safeguards.registration_days";
+    assert_eq!(set(unset, Value::Null).unwrap(), config);
+    assert_eq!(config.value_of_key(unset).unwrap(), Value::Null);
+    for key in
+        ["policies.R.and.D.safeguards.registration_day", "general.sesion", "genral", "policies.R.and.E.name"]
+    {
+        assert!(set(key, Value::Null).is_err() && config.value_of_key(key).is_err(), "{key}");
+    }
+}

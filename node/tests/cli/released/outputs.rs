@@ -36,6 +36,7 @@ const COMMANDS: &[&str] = &[
     "config rollback 1",
     "config safeguards --apply --dry-run",
     "config safeguards --apply --yes",
+    "config get general.organisation",
     "config safeguards",
     "config set general.session 20m",
     "config show",
@@ -133,6 +134,7 @@ const COMMANDS: &[&str] = &[
     "user password-rules alice",
     "user policy alice",
     "user remove-method alice --all",
+    "user unlock alice",
     "user show alice",
     "user withdraw-passcode alice",
 ];

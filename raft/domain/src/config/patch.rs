@@ -5,7 +5,8 @@
 //!
 //! Invariant: unless it has a key by position, a patch that is sent again changes nothing.
 
-use super::identity::ObjectIdentity;
+use super::identity::{Likeness, ObjectIdentity};
+use super::missing_ids::{ID_LISTS, complete_ids};
 use super::written::{SafeDefaults, check_issuer};
 use super::{ConfigProblem, RealmConfig};
 use passquorum_text::find_by_name;
@@ -17,6 +18,8 @@ const APPEND_KEY: &str = "-";
 /// A tree writes "off" for these, so a patch may too.
 const OFF_KEYS: [&str; 6] =
     ["methods", "verification", "outside_methods", "max_failures", "staff_max_failures", "max_token_days"];
+/// Each costs a pass over the whole configuration.
+const MAX_ABSENT_KEYS: usize = 200;
 const WHOLE_LIST_MESSAGE: &str = r#"this would replace all objects of the list; use {"NAME": {…}} to change one, {"NAME": null} to remove one, or {"-": {…}} to add one"#;
 
 impl RealmConfig {
@@ -56,11 +59,10 @@ impl RealmConfig {
     }
 
     /// Includes sections that are not serialised while they have their defaults, so that a patch can set one of their fields.
-    fn to_full_document(&self) -> Value {
-        let mut document = json!(self);
+    pub(super) fn with_default_sections(&self, mut document: Value) -> Value {
         let mut insert = |pointer: &str, name: &str, section: Value| {
             if let Some(Value::Object(members)) = document.pointer_mut(pointer) {
-                members.insert(name.to_owned(), section);
+                members.entry(name).or_insert(section);
             }
         };
         insert("/general", "daily_tasks", json!(self.general.daily_tasks));
@@ -89,17 +91,19 @@ fn common_path(patch: &Value) -> String {
     only.map_or_else(String::new, |(name, value)| format!(".{name}{}", common_path(value)))
 }
 
-struct Merge {
+pub(super) struct Merge {
     /// Names that trees and warnings show, each with what the document has in its place.
     synonyms: Vec<(String, String)>,
     uses_position: bool,
     /// The JSON pointer of each list that got an item, and its length before.
     extended: Vec<(String, usize)>,
+    /// Each key that the patch unsets and the document lacks, with its object's path and JSON pointer.
+    absent: Vec<(String, String, String)>,
     defaults: Option<SafeDefaults>,
 }
 
 impl Merge {
-    fn new(config: &RealmConfig, defaults: Option<SafeDefaults>) -> Self {
+    pub(super) fn new(config: &RealmConfig, defaults: Option<SafeDefaults>) -> Self {
         let aliases =
             config.connections.iter().map(|connection| (connection.alias.clone(), connection.id.to_string()));
         let workflows = config.policies.iter().flat_map(|policy| &policy.workflows);
@@ -108,6 +112,7 @@ impl Merge {
             synonyms: aliases.chain(titles).collect(),
             uses_position: false,
             extended: Vec::new(),
+            absent: Vec::new(),
             defaults,
         }
     }
@@ -142,8 +147,10 @@ impl Merge {
         let parse = |document| {
             serde_json::from_value(document).map_err(|error| problem(&common_path(patch), &error.to_string()))
         };
-        let mut document = config.to_full_document();
+        let mut document = config.with_default_sections(json!(config));
         self.merge(&mut document, patch, "", "")?;
+        complete_ids(&mut document, &json!(config), &config.revision.to_string());
+        self.check_absent_keys(&document)?;
         let mut next: RealmConfig = parse(document.clone())?;
         self.complete_added(&mut next, &document, config)?;
         if self.extended.is_empty() {
@@ -163,6 +170,40 @@ impl Merge {
             }
         }
         parse(document)
+    }
+
+    /// Only the parser knows the names of the settings, so it gets each of these keys.
+    fn check_absent_keys(&self, document: &Value) -> Result<(), ConfigProblem> {
+        if self.absent.len() > MAX_ABSENT_KEYS {
+            return Err(problem("", &format!("unset at most {MAX_ABSENT_KEYS} settings that are not set")));
+        }
+        for (key, path, pointer) in &self.absent {
+            let mut probe = document.clone();
+            let Some(Value::Object(members)) = probe.pointer_mut(pointer) else { continue };
+            members.insert(key.clone(), Value::Null);
+            let error = serde_json::from_value::<RealmConfig>(probe).err().map(|error| error.to_string());
+            if let Some(error) =
+                error.filter(|error| error.starts_with("unknown ") && error.contains(key.as_str()))
+            {
+                return Err(problem(&format!("{path}.{key}"), &error));
+            }
+        }
+        Ok(())
+    }
+
+    /// An object without an id changes the one with its name, if there is one.
+    fn append(&mut self, items: &mut Vec<Value>, item: &Value, pointer: &str) {
+        let has_ids = pointer.rsplit('/').next().is_some_and(|list| ID_LISTS.contains(&list));
+        let wanted = ObjectIdentity::of(item);
+        let is_namesake =
+            |other: &&mut Value| ObjectIdentity::of(other).likeness(&wanted) == Some(Likeness::Name);
+        if let Some(same) = items.iter_mut().find(is_namesake).filter(|_| has_ids && item.get("id").is_none())
+        {
+            overlay(same, item);
+        } else {
+            self.extended.push((pointer.to_owned(), items.iter().filter(|item| !item.is_null()).count()));
+            items.push(item.clone());
+        }
     }
 
     fn merge(
@@ -189,8 +230,8 @@ impl Merge {
                 for (key, change) in removals.into_iter().chain(others) {
                     let path = format!("{path}.{key}");
                     if key == APPEND_KEY {
-                        self.extended.push((pointer.to_owned(), count(items, items.len())));
-                        items.push(change.clone());
+                        let added = change.as_array().map_or(std::slice::from_ref(change), Vec::as_slice);
+                        added.iter().for_each(|item| self.append(items, item, pointer));
                         continue;
                     }
                     for index in self.find_items(items, key, &path)? {
@@ -208,6 +249,9 @@ impl Merge {
                     } else {
                         change
                     };
+                    if change.is_null() && !members.contains_key(key) {
+                        self.absent.push((key.clone(), path.to_owned(), pointer.to_owned()));
+                    }
                     let member = members.entry(key.as_str()).or_insert(Value::Null);
                     self.merge(member, change, &format!("{path}.{key}"), &format!("{pointer}/{key}"))?;
                     if change.is_null() {
@@ -225,7 +269,12 @@ impl Merge {
     }
 
     /// The position of the item with this key, and those of its duplicates.
-    fn find_items(&mut self, items: &[Value], key: &str, path: &str) -> Result<Vec<usize>, ConfigProblem> {
+    pub(super) fn find_items(
+        &mut self,
+        items: &[Value],
+        key: &str,
+        path: &str,
+    ) -> Result<Vec<usize>, ConfigProblem> {
         let synonym = find_by_name(&self.synonyms, |(shown, _)| shown, key)
             .map(|(_, stored)| ObjectIdentity::from_key(stored));
         let wanted = ObjectIdentity::from_key(key);
@@ -248,6 +297,21 @@ impl Merge {
             return Err(problem(path, message));
         }
         Ok(found().map(|(index, _)| index).collect())
+    }
+}
+
+/// What a whole object leaves out stays, since an absent safeguard would read as off.
+fn overlay(target: &mut Value, written: &Value) {
+    match (target, written) {
+        // Another variant of an enum replaces the present one.
+        (Value::Object(members), Value::Object(changes))
+            if members.len() > 1 || changes.len() != 1 || members.keys().eq(changes.keys()) =>
+        {
+            for (key, change) in changes {
+                overlay(members.entry(key.as_str()).or_insert(Value::Null), change);
+            }
+        }
+        (target, _) => target.clone_from(written),
     }
 }
 

@@ -346,7 +346,7 @@ pub enum ValidationError {
     #[error(transparent)]
     Password(PasswordConfigError),
     #[error(
-        "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
+        "computers find the realm's key in its service connection points: name a storage container for clients first"
     )]
     OfflineWithoutMirror,
     #[error("name at least one recipient, or select no report")]

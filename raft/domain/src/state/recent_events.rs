@@ -48,6 +48,8 @@ pub enum EventKind {
     ResetBegun,
     /// Of a user, by anybody.
     MethodRemoved,
+    /// Of a user: a ticket for an unlock by a program or a command, whatever came of it.
+    UnattendedUnlock,
 }
 
 impl EventKind {
@@ -56,7 +58,11 @@ impl EventKind {
         match self {
             Self::MirrorRebuilt => Span::minutes(2),
             Self::PasswordRefused | Self::AddressRemoved | Self::PasscodeSpent => Span::hours(1),
-            Self::LinkSent | Self::CallDeclined | Self::DuplicateId | Self::SetupLinkMade => Span::days(1),
+            Self::LinkSent
+            | Self::UnattendedUnlock
+            | Self::CallDeclined
+            | Self::DuplicateId
+            | Self::SetupLinkMade => Span::days(1),
             Self::ApprovalDenied | Self::ObjectionAlerted => Span::days(7),
             // Longer than an objection's link reaches back.
             Self::AnswersWritten
@@ -179,6 +185,10 @@ impl RealmState {
             (AuditEvent::CredentialRemoved(CredentialKind::PrivateAddress), Actor::User(_)) => {
                 EventKind::AddressRemoved
             }
+            (
+                AuditEvent::TicketOpened(_, TicketKind::Unlock),
+                Actor::ApiToken(_) | Actor::LocalOperator(_),
+            ) => EventKind::UnattendedUnlock,
             (AuditEvent::TicketOpened(_, TicketKind::Reset), _) => EventKind::ResetBegun,
             (AuditEvent::CredentialRemoved(_) | AuditEvent::Unregistered(_), _) => EventKind::MethodRemoved,
             (AuditEvent::PasscodeSpent, _) => EventKind::PasscodeSpent,

@@ -85,10 +85,12 @@ pub enum ApiScope {
     Reports,
     /// Record the contacts that personnel has for users. Known from feature level 12 on.
     Contacts,
+    /// Unlock accounts that the domain has locked. Known from feature level 12 on.
+    Unlock,
 }
 
 impl ApiScope {
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Read,
         Self::Labels,
         Self::Config,
@@ -100,6 +102,7 @@ impl ApiScope {
         Self::FirstPassword,
         Self::Reports,
         Self::Contacts,
+        Self::Unlock,
     ];
 
     /// Its name in JSON and on the command line.
@@ -117,6 +120,7 @@ impl ApiScope {
             Self::FirstPassword => "first-password",
             Self::Reports => "reports",
             Self::Contacts => "contacts",
+            Self::Unlock => "unlock",
         }
     }
 }

@@ -92,7 +92,7 @@ finding_codes! {
     CertificateUnused, "certificate-unused", Warning, "Users notice nothing until the node restarts.";
     NodeCertificateExpired, "node-certificate-expired", Bad, NODE_IMPACT;
     CaRotation, "ca-rotation", Note, NO_IMPACT;
-    MirrorFailing, "mirror-failing", Warning, "Legacy clients keep outdated settings.";
+    MirrorFailing, "mirror-failing", Warning, "Clients keep outdated settings.";
     PointsFailing, "points-failing", Warning, "Logon screens may not find the site.";
     ControllerRules, "controller-rules", Warning, "Other password rules may apply when users change a password in Windows.";
     WeakFactor, "weak-factor", Warning, "This method may fail for users, or protect them less than it should.";

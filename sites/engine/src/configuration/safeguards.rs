@@ -170,12 +170,6 @@ impl Safeguard {
     }
 }
 
-/// How many of the recommended safeguards are off.
-#[must_use]
-pub fn count_off(config: &RealmConfig) -> usize {
-    Safeguard::ALL.iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config)).count()
-}
-
 /// Gives a new policy each further safeguard that any policy has, with the values of the first such policy, and names them in a
 /// sentence. Its methods stay as they were chosen.
 pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolicy) -> Option<String> {

@@ -361,7 +361,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
     ),
     section(
         "MirrorSettings",
-        "Legacy clients",
+        "Clients",
         "general.toml, [mirror]",
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),

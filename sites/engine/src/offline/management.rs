@@ -80,8 +80,9 @@ pub async fn read_status(ports: &Ports) -> Result<OfflineStatus, AppError> {
 fn mirror_connection(state: &RealmState) -> Result<ConnectionId, AppError> {
     let mirror = state.config().ok_or(Rejection::NoRealm)?.general.mirror.as_ref();
     mirror.map(|mirror| mirror.connection).ok_or_else(|| {
-        AppError::new(ErrorCode::NotFound)
-            .with_message("The realm publishes nothing for computers. Name a container under Legacy clients on the General page.")
+        AppError::new(ErrorCode::NotFound).with_message(
+            "The realm publishes nothing for computers. Name a container under Clients on the General page.",
+        )
     })
 }
 

@@ -35,6 +35,8 @@ pub enum PolicyExplanation {
         dn: String,
         /// The alias of the connection through which a policy serves the user, or else of the first that shows them.
         domain: String,
+        /// Whether the domain has locked the account.
+        account_locked: bool,
         standing: Box<StandingSummary>,
         policies: Vec<ExplainedDecision>,
         verdict: ResetVerdict,
@@ -217,6 +219,8 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let logon =
         matches.first.directory.logon_state(&matches.first.record.user, ExpectedState::default()).await;
     let may_enforce_change = !logon.as_ref().is_ok_and(|logon| logon.enforces_change == Some(false));
+    let account_locked =
+        logon.as_ref().map_or(matches.first.record.status.locked, |logon| logon.status.locked);
     let limits = logon.map(|logon| logon.obstacles).unwrap_or_default();
     let mut standing = Box::new(StandingSummary::new(assessment.standing, limits, claimed, &missing));
     for name in namesakes {
@@ -279,5 +283,13 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
-    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, standing, policies, verdict, account })
+    Ok(PolicyExplanation::One {
+        dn: record.dn.to_string(),
+        domain,
+        account_locked,
+        standing,
+        policies,
+        verdict,
+        account,
+    })
 }

@@ -116,10 +116,6 @@ fn suggest_improvements(state: &RealmState, config: &RealmConfig, now: Timestamp
             "/admin/reports/show?report=must-register",
         );
     }
-    let off_count = safeguards::count_off(config);
-    if off_count > 0 {
-        add(format!("Recommended safeguards that are off: {off_count}."), "Review them", "/admin/safeguards");
-    }
     let is_on = |name| Safeguard::find(name).is_some_and(|safeguard| safeguard.is_on(config));
     if is_on(safeguards::PASSWORD_TASKS_INSIDE) {
         add(

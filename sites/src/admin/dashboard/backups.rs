@@ -1,10 +1,11 @@
-//! Each node's last completed backup.
+//! The schedule of backups, and each node's last completed one.
 
 use passquorum_domain::state::RealmState;
-use passquorum_sites_engine::locale::Texts;
+use passquorum_sites_engine::locale::{Texts, text};
 
 pub(super) struct BackupOverview {
-    pub(super) is_scheduled: bool,
+    /// In words. None if there is none.
+    pub(super) schedule: Option<String>,
     pub(super) rows: Vec<BackupRow>,
 }
 
@@ -32,5 +33,12 @@ pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> BackupOvervie
             notes: notes.into_iter().flatten().collect::<Vec<_>>().join(" "),
         });
     }
-    BackupOverview { is_scheduled: status.schedule.is_some(), rows }
+    let schedule = status.schedule.map(|schedule| {
+        let every = texts.format(&text::describe_span(schedule.every));
+        format!(
+            "The time between two backups of a node is {every}, and each node keeps its last {}.",
+            schedule.keep
+        )
+    });
+    BackupOverview { schedule, rows }
 }

@@ -86,7 +86,7 @@ async fn render_page(
     let mirror = legacy::check_mirror(ports, &state).await;
     let listing = legacy::list_points(ports, &state).await;
     let rows = listing.points.into_iter().map(ConnectionPointRow::from).collect();
-    let page = context.page_layout("Legacy clients")?;
+    let page = context.page_layout("Clients")?;
     render_with_status(
         status,
         &DirectoryPage { page, menu_path: PAGE_PATH, notice, mirror, rows, read_failures: listing.unread },

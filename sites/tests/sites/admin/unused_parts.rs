@@ -32,7 +32,7 @@ async fn rarely_used_parts_follow_the_main_choice() {
 async fn the_menu_lists_an_unused_page_only_while_it_is_open() {
     let world = World::new();
     let mut browser = administrator(&world).await;
-    for (path, entry) in [("/admin/scripts", ">Scripts</a>"), ("/admin/directory", ">Legacy clients</a>")] {
+    for (path, entry) in [("/admin/scripts", ">Scripts</a>"), ("/admin/directory", ">Clients</a>")] {
         assert!(!browser.get("/admin/policies").await.html.contains(entry), "{entry}");
         assert!(browser.get(path).await.html.contains(entry), "{entry}");
     }

@@ -2,22 +2,22 @@
 //!
 //! A tree records the revision at which it was exported. It is applied only if the realm is still at that revision,
 //! or at the one that the operator names explicitly. After that, its `tree.toml` has the new revision, so that the
-//! next edit can start there. A part of a tree applies to any revision of any realm.
+//! next edit can start there. A patch or a part of a tree applies to any revision of any realm.
 
 use super::plan::{self, format_differences};
-use super::{CliError, CliExitCode, data_dir, history, print_line, print_result};
+use super::{CliError, CliExitCode, data_dir, escape_controls, history, print_line, print_result};
 use crate::cli::args::{ApplyArgs, ForceArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::safe_defaults;
 use crate::cli::commands::{eprint_line, input_file};
 use crate::config_tree::{ConfigTree, ParsedTree, folder};
-use passquorum_domain::config::written::write_change;
+use passquorum_domain::config::written::{SafeDefaults, write_change};
 use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig, diff_configs};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use std::path::Path;
 
 pub(super) async fn export(output: &OutputArgs, dir: &Path) -> Result<(), CliError> {
@@ -42,19 +42,48 @@ struct TreeDiff {
     ignored: Vec<String>,
 }
 
-async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, CliError> {
-    let tree = input_file::read_tree(&args.tree)?;
+fn read_tree(
+    folder: &Path,
+    args: &TreeArgs,
+    current: &RealmConfig,
+    defaults: Option<SafeDefaults>,
+) -> Result<ParsedTree, CliError> {
+    let tree = input_file::read_tree(folder)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::contains_private_key(text)) {
         eprint_line(&format!(
             "{file} contains a private key, which was ignored; remove it from the file too"
         ));
     }
+    Ok(if args.only.is_empty() {
+        tree.parse(current, defaults)?
+    } else {
+        tree.parse_parts(current, &args.only, &args.keep, defaults)?
+    })
+}
+
+fn read_patch(
+    file: &Path,
+    current: &RealmConfig,
+    defaults: Option<SafeDefaults>,
+) -> Result<ParsedTree, CliError> {
+    let refusal = |problem: String| {
+        CliError::failed(escape_controls(&format!("{}: {problem}; nothing was changed", file.display())))
+    };
+    let patch: Map<_, _> =
+        serde_json::from_str(&input_file::read_text(file)?).map_err(|error| refusal(error.to_string()))?;
+    let config = current
+        .with_patch(&Value::Object(patch), defaults)
+        .map_err(|problem| refusal(problem.to_string()))?;
+    Ok(ParsedTree { revision: current.revision, config })
+}
+
+async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, CliError> {
     let current: RealmConfig = client.get("/api/v1/config").await?;
     let defaults = safe_defaults::fetch(client).await?;
-    let parsed = if args.only.is_empty() {
-        tree.parse(&current, defaults)?
-    } else {
-        tree.parse_parts(&current, &args.only, &args.keep, defaults)?
+    let parsed = match (&args.tree, &args.patch) {
+        (Some(folder), _) => read_tree(folder, args, &current, defaults)?,
+        (None, Some(file)) => read_patch(file, &current, defaults)?,
+        (None, None) => return Err(CliError::usage("name a tree, or a file with --patch")),
     };
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
     let mut effective = parsed.config.clone();
@@ -114,7 +143,7 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
 }
 
 pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
-    let folder = &args.tree.source.tree;
+    let folder = args.tree.source.tree.as_deref();
     let output = &args.tree.source.output;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let TreeDiff { parsed, current, changes, ignored } = diff_tree(&client, &args.tree.source).await?;
@@ -158,10 +187,8 @@ fn print_applied(as_json: bool, revision: Revision, changes: &[ObjectDifference]
 }
 
 /// Writes the new revision into the tree. If that fails, the change still applies.
-fn update_tree_revision(folder: &Path, old_revision: Revision, new_revision: Revision) {
-    if old_revision == new_revision {
-        return;
-    }
+fn update_tree_revision(folder: Option<&Path>, old_revision: Revision, new_revision: Revision) {
+    let Some(folder) = folder.filter(|_| old_revision != new_revision) else { return };
     let result = folder::read(folder, drop)
         .and_then(|tree| folder::write_tree_file(folder, &tree.with_revision(new_revision)));
     if let Err(error) = result {

@@ -15,7 +15,7 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     let CheckArgs { output, alias, ou, user, container } = args;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, &alias)?;
+    let connection = find_connection(&config, alias.as_deref())?;
     let path = format!("/api/v1/connections/{}/rights", connection.id);
     let request = json!({ "below": ou, "users": user, "containers": container });
     let report: RightsReport = match client.post(&path, &request).await {

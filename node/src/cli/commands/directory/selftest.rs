@@ -18,14 +18,14 @@ pub(super) async fn run(args: SelftestArgs) -> Result<(), CliError> {
     let SelftestArgs { output, alias, ou, account, controller, report, yes } = args;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let connection = find_connection(&config, &alias)?;
+    let connection = find_connection(&config, alias.as_deref())?;
     if !yes {
         eprint_line(&format!(
             "On each controller this creates 9 users and 3 groups named pqtest-… in {}, locks one of the users by wrong passwords, and \
              deletes them all. It changes no other object.",
             escape_controls(ou.as_str())
         ));
-        confirm::require_name("the connection's alias", &alias, "--yes")?;
+        confirm::require_name("the connection's alias", &connection.alias, "--yes")?;
     }
     let password = secret_input::read_line(&format!(
         "The password of {}, then Enter (it is not shown):",

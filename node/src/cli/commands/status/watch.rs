@@ -5,6 +5,7 @@
 
 use super::findings::{fetch_status, refresh_notices, severity_label};
 use super::{NodeOutage, render, render_json};
+use crate::cli::args::StatusArgs;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, print_line};
 use crate::host::data_dir::DataDir;
@@ -15,7 +16,8 @@ use std::time::Duration;
 
 const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) async fn run(client: &LocalClient, data: &DataDir, as_json: bool) -> Result<(), CliError> {
+pub(super) async fn run(client: &LocalClient, data: &DataDir, args: &StatusArgs) -> Result<(), CliError> {
+    let as_json = args.output.json;
     let stop = supervise::stop_signal()?;
     tokio::pin!(stop);
     let screen = (!as_json && std::io::stdout().is_terminal()).then(AlternateScreen::enter).transpose()?;
@@ -26,7 +28,7 @@ pub(super) async fn run(client: &LocalClient, data: &DataDir, as_json: bool) -> 
         let view = match fetch_status(client).await {
             Ok(status) => {
                 outage = None;
-                if as_json { render_json(&status)? } else { render(&status) }
+                if as_json { render_json(&status)? } else { render(&status, args.verbose) }
             }
             Err(error) => {
                 // The check reads the whole store, so it is repeated only when the error changes.

@@ -7,11 +7,15 @@ use crate::state::RealmState;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::Action;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::recent_events::EventKind;
 use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{KeyedHash, NodeId, TicketId};
 use crate::types::time::Span;
 use uuid::Uuid;
+
+/// For each user and day. Each one gives a guesser of the password new tries.
+const MAX_UNATTENDED_UNLOCKS: usize = 3;
 
 impl RealmState {
     fn open_tickets_of(&self, subject: KeyedHash) -> impl Iterator<Item = &Ticket> {
@@ -22,6 +26,12 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
+    /// Whether nobody has verified the caller.
+    fn is_unattended_unlock(&self, kind: TicketKind) -> bool {
+        kind == TicketKind::Unlock
+            && matches!(self.actor, Actor::ApiToken(_) | Actor::LocalOperator(_))
+            && self.state.level.has_safe_defaults()
+    }
     pub(super) fn open_ticket(
         &mut self,
         id: TicketId,
@@ -33,7 +43,14 @@ impl ApplyContext<'_> {
         // An attacker who guesses a user's answers must not keep the helpdesk from helping that user, nor the realm from
         // ending an old password.
         let ends_old_password = self.actor == Actor::Realm && kind == TicketKind::MustChange;
-        if let Some(until) = self.state.locked_until(AttemptTarget::User(subject), self.at)
+        if self.is_unattended_unlock(kind) {
+            let mut earlier = self.state.live_events(Some(subject), EventKind::UnattendedUnlock, self.at);
+            if let Some(oldest) = earlier.nth(MAX_UNATTENDED_UNLOCKS - 1) {
+                return Err(Rejection::Locked {
+                    until: oldest.at.plus(EventKind::UnattendedUnlock.lifetime()),
+                });
+            }
+        } else if let Some(until) = self.state.locked_until(AttemptTarget::User(subject), self.at)
             && !self.is_by_helpdesk()
             && !ends_old_password
         {
@@ -77,6 +94,7 @@ impl ApplyContext<'_> {
         // give a guesser new attempts.
         if matches!(closed.kind, TicketKind::Unlock | TicketKind::Reset)
             && result == TicketResult::Done
+            && !self.is_unattended_unlock(closed.kind)
             && self.state.level >= FeatureLevel::ELEVENTH
         {
             for key in Vec::from_iter(self.state.with_typed_names(subject)) {

@@ -46,7 +46,7 @@ pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("connected_systems", "target", "-", ""),
     ("target", "ldap", "-", "LdapTarget"),
     ("target", "scim", "-", "ScimTarget"),
-    ("", "mirror", "Legacy clients", "MirrorSettings"),
+    ("", "mirror", "Clients", "MirrorSettings"),
     ("policies", "mail", "Email", "PolicyMail"),
     ("", "mail", "Email", "Mail"),
     ("mail", "servers", "Server", "MailServer"),
