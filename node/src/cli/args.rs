@@ -346,7 +346,7 @@ pub struct TokenArgs {
     /// The API token's name.
     #[arg(long, requires = "api")]
     pub name: Option<String>,
-    /// What the API token allows: read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports. Some of these give full
+    /// What the API token allows: read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports, contacts, unlock. Some of these give full
     /// control: config can add administrators, nodes can admit a node that gets the realm's keys, backup contains those keys,
     /// and profiles can set the answers that reset a password. workflows is for API clients that guide users through self-service, helpdesk for those that helpdesk operators use.
     #[arg(long, value_parser = parse_scope, value_delimiter = ',', requires = "api")]

@@ -119,6 +119,9 @@ fn build_row(state: &RealmState, (entry, flat): &FoundRecord<'_>, names: &Operat
     {
         description.message = format!("API token {} created", token.name).into();
     }
+    if entry.event == "task.remind" {
+        description.message = entry.text.clone().into();
+    }
     let subjects = record.map_or_else(|| Vec::from_iter(entry.subject), |record| record.subjects().collect());
     // The page's own sentences lack the role or methods with which the text ends.
     let lacks_facts =
@@ -175,11 +178,8 @@ async fn render_page(
     }
     // The history is masked and its reading is audited, as in reports. The window's details show names in any case.
     let mut recent_names = OperatorNames::resolve(ports, &state, &recent, PersonalData::Shown).await;
-    let further = records
-        .iter()
-        .filter_map(|(_, flat)| *flat)
-        .flat_map(|flat| flat.record.subjects().skip(1))
-        .collect();
+    let further =
+        records.iter().filter_map(|(_, flat)| *flat).flat_map(|flat| flat.record.subjects()).collect();
     recent_names.add_people(ports, &state, further).await;
     let mut stored_names = OperatorNames::resolve(ports, &state, &stored, ports.personal_data()).await;
     recent_names.mark_namesakes(&mut stored_names);

@@ -300,12 +300,10 @@ impl HelpdeskUserPage {
     }
 
     fn primary_task_refusal(&self) -> Option<(MessageKey, Message)> {
-        // With an approval, the operator has already chosen the tasks.
-        self.user.refusal(
-            self.user
-                .suggested_task()
-                .filter(|task| !self.user.is_approved() && !self.has_result_of(*task))?,
-        )
+        // With a request for approval, the operator has already chosen the tasks.
+        self.user.refusal(self.user.suggested_task().filter(|task| {
+            !self.user.is_approved() && !self.user.is_approval_pending() && !self.has_result_of(*task)
+        })?)
     }
 
     /// The steps from the present state of the call to a passcode.

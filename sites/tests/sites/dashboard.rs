@@ -227,6 +227,9 @@ async fn the_verdict_is_marked_and_the_list_goes_from_errors_to_notes() {
     raise_findings(&world);
     let note = Finding::new(FindingCode::NobodyRegistered, "Nobody has registered.", "Invite users.");
     world.consensus.board().set("rehearsal", vec![note]);
+    crate::helpdesk_tasks::by_method::edit_policy(&world, |policy| {
+        policy.safeguards.registration_days = Some(14)
+    });
     let page = first_page(&world).await;
     assert!(page.contains("realm-verdict warn"), "{page}");
     let (list, _) = page.split_once("<h2>To do</h2>").unwrap().1.split_once("</ul>").unwrap();

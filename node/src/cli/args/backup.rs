@@ -51,7 +51,7 @@ pub enum BackupCommand {
     /// Show each node's last backup, as `backup schedule show` does.
     #[command(visible_alias = "show")]
     List(OutputArgs),
-    /// Check a whole backup file and show what it contains. Nothing is restored.
+    /// Check a whole backup file, and show what it contains. Nothing is restored.
     Verify(VerifyArgs),
     /// Create a new cluster from a backup, with this host as its first node.
     Restore(Box<RestoreArgs>),

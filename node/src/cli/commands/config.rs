@@ -87,8 +87,9 @@ fn print_written(output: &OutputArgs, file: &std::path::Path) -> Result<(), CliE
 
 async fn get(GetConfigArgs { output, key }: &GetConfigArgs) -> Result<(), CliError> {
     let config: RealmConfig = serde_json::from_value(fetch(output, None).await?)?;
-    let value =
-        config.value_of_key(key).map_err(|problem| CliError::usage(escape_controls(&problem.to_string())))?;
+    let value = config
+        .value_of_key(key)
+        .map_err(|problem| CliError::failed(escape_controls(&problem.to_string())))?;
     print_result(output.json, &value, &value.as_str().map_or_else(|| format!("{value:#}"), escape_controls))
 }
 

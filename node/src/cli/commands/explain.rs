@@ -64,7 +64,7 @@ pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
             print_line(&format!("{} in {}", escape_controls(&dn), escape_controls(&domain)))?;
             print_line(&format!("standing: {}", escape_controls(&standing.text)))?;
             if account_locked {
-                print_line("the domain has locked the account; to unlock it: passquorum user unlock NAME")?;
+                print_line("the domain has locked the account")?;
             }
             for (position, policy) in (1..).zip(&policies) {
                 print_line(&format!(

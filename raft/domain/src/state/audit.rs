@@ -348,6 +348,8 @@ pub enum AuditEvent {
     },
     /// An administrator has accepted that users can no longer reset.
     LossesAccepted,
+    /// An unlock without an operator was refused; the detail has the cause.
+    UnlockRefused,
 }
 
 /// What is done to many profiles.

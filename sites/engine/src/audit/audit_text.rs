@@ -183,6 +183,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         }
         AuditEvent::MailCodeSpent => "Mail code used".to_owned(),
         AuditEvent::NotificationsChosen => "Notifications chosen".to_owned(),
+        AuditEvent::UnlockRefused => "Unlock refused".to_owned(),
         AuditEvent::LossesAccepted => "Accepted that some users can no longer reset".to_owned(),
         AuditEvent::DailyTaskAsked(task) => format!("Daily task requested: {}", daily_task_name(*task)),
         AuditEvent::PeopleReminded { task, people } => {

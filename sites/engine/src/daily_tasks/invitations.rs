@@ -51,6 +51,10 @@ pub(super) async fn list_candidates(
             // A user who needs no invitation could otherwise register with their password for ever.
             return record((stored.is_some() || period_days.is_some()).then(|| close(stored)));
         };
+        // The helpdesk decides which of their methods work again.
+        if state.has_open_objection(subject, now) {
+            return;
+        }
         // An account without a creation date counts as old.
         let created = account.created.unwrap_or_default();
         let policy = rules.policy;

@@ -9,12 +9,15 @@ use passquorum_domain::types::sealed::Sealed;
 impl TaskSubmission<'_> {
     pub(super) fn call_cause(&self, is_unlock: bool) -> Option<CallCause> {
         let (user, ability) = (self.user, &self.user.ability);
+        // No setting would have spared the call after a takeover.
+        if user.objection.as_ref().is_some_and(|objection| !objection.is_resolved()) {
+            return None;
+        }
         let had_factor = self.context.app.ports.consensus.local_state().ever_had_factor(user.subject);
         let has_shown_none =
             user.policy.helpdesk.verification.is_some() && user.basis.user.methods.is_empty();
         let causes = [
             (!ability.is_registered && !had_factor, CallCause::NotRegistered),
-            (user.is_locked_by_objection() && !is_unlock, CallCause::LostMethod),
             (user.any_lock_until.is_some() || is_unlock, CallCause::Locked),
             (!ability.is_registered || has_shown_none, CallCause::LostMethod),
             (ability.outside.missing().is_some(), CallCause::TooFewOutside),

@@ -12,7 +12,7 @@ pub(super) struct JoinAddresses {
 }
 
 impl JoinAddresses {
-    /// A voter behind a load balancer has not told the realm its port, so the usual one stands in.
+    /// A voter behind a load balancer has not told the realm its port, so that of its URL or the usual one stands in.
     pub(super) fn find(status: &ClusterStatus) -> Option<Self> {
         let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter);
         let voter = voters.min_by_key(|member| !member.leader)?;
@@ -21,7 +21,9 @@ impl JoinAddresses {
         let (server, site_url) = if url.host().eq_ignore_ascii_case(host.trim_matches(['[', ']'])) {
             (url.authority(), "https://HOST:8443".to_owned())
         } else {
-            (format!("{host}:8443"), url.to_string())
+            let authority = url.authority();
+            let port = authority.rsplit(':').next().filter(|port| *port != "443").unwrap_or("8443");
+            (format!("{host}:{port}"), url.to_string())
         };
         Some(Self { voter: voter.name.clone(), server, site_url })
     }

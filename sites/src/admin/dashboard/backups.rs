@@ -1,11 +1,14 @@
 //! The schedule of backups, and each node's last completed one.
 
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_sites_engine::locale::{Texts, text};
 
 pub(super) struct BackupOverview {
     /// In words. None if there is none.
     pub(super) schedule: Option<String>,
+    /// The name of a node on which the schedule can be changed.
+    pub(super) voter: String,
     pub(super) rows: Vec<BackupRow>,
 }
 
@@ -40,5 +43,6 @@ pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> BackupOvervie
             schedule.keep
         )
     });
-    BackupOverview { schedule, rows }
+    let voter = state.instances().find(|node| node.is_active() && node.role == NodeRole::Voter);
+    BackupOverview { schedule, voter: voter.map(|node| node.name.clone()).unwrap_or_default(), rows }
 }

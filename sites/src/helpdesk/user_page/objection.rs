@@ -24,6 +24,9 @@ impl HelpdeskUserPage {
     fn all_objection_steps(&self) -> Vec<ObjectionStep> {
         let Some(objection) = self.open_objection() else { return Vec::new() };
         let has_suspended = !objection.credentials.is_empty() || !objection.profile.is_empty();
+        // What an approval does not remove is meant to work again.
+        let has_suspended =
+            has_suspended && !(self.user.is_approved() && self.user.refusal(RemoveMethod).is_some());
         let mut steps = vec![ObjectionStep {
             task: ResetPassword,
             label: MessageKey("reset-title"),

@@ -7,6 +7,7 @@ use crate::helpdesk_tasks::by_method::{edit_policy, subject};
 use crate::notify::{enable_email, letters};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
 use serde_json::json;
 
@@ -21,6 +22,10 @@ async fn assert_refused(api: &Api, name: &str, reason: &str) {
     let problem = unlock(api, name).await.problem(403, "PQ-FORBIDDEN");
     assert!(problem["detail"].as_str().unwrap().contains(reason), "{problem}");
     assert!(api.world.directory.user(name).record.status.locked, "{reason}");
+    assert_eq!(
+        api.world.consensus.state().audit().rev().find(|record| record.subject.is_some()).unwrap().event,
+        AuditEvent::UnlockRefused
+    );
 }
 
 fn realm() -> Api {

@@ -139,7 +139,12 @@ async fn the_first_reset_takes_few_fields_and_few_terms_and_each_term_is_explain
     // Host names and commands are not terms.
     let texts: Vec<_> = pages
         .iter()
-        .map(|page| words(page).replace(" node 1 example com", "").replace(" token create role voter", ""))
+        .map(|page| {
+            words(page)
+                .replace(" node 1 example com", "")
+                .replace(" token create role voter", "")
+                .replace(" set recipient key", "")
+        })
         .collect();
     let mut used = Vec::new();
     let mut unexplained = Vec::new();

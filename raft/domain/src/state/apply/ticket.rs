@@ -11,13 +11,21 @@ use crate::state::recent_events::EventKind;
 use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{KeyedHash, NodeId, TicketId};
-use crate::types::time::Span;
+use crate::types::time::{Span, Timestamp};
 use uuid::Uuid;
 
 /// For each user and day. Each one gives a guesser of the password new tries.
 const MAX_UNATTENDED_UNLOCKS: usize = 3;
 
 impl RealmState {
+    /// When the user may get the next unlock without an operator. None if they may now.
+    #[must_use]
+    pub fn unlock_limit_end(&self, subject: KeyedHash, now: Timestamp) -> Option<Timestamp> {
+        let oldest = self
+            .live_events(Some(subject), EventKind::UnattendedUnlock, now)
+            .nth(MAX_UNATTENDED_UNLOCKS - 1)?;
+        Some(oldest.at.plus(EventKind::UnattendedUnlock.lifetime()))
+    }
     fn open_tickets_of(&self, subject: KeyedHash) -> impl Iterator<Item = &Ticket> {
         let open =
             self.open_tickets.range((subject, TicketId(Uuid::nil()))..=(subject, TicketId(Uuid::max())));
@@ -44,11 +52,8 @@ impl ApplyContext<'_> {
         // ending an old password.
         let ends_old_password = self.actor == Actor::Realm && kind == TicketKind::MustChange;
         if self.is_unattended_unlock(kind) {
-            let mut earlier = self.state.live_events(Some(subject), EventKind::UnattendedUnlock, self.at);
-            if let Some(oldest) = earlier.nth(MAX_UNATTENDED_UNLOCKS - 1) {
-                return Err(Rejection::Locked {
-                    until: oldest.at.plus(EventKind::UnattendedUnlock.lifetime()),
-                });
+            if let Some(until) = self.state.unlock_limit_end(subject, self.at) {
+                return Err(Rejection::Locked { until });
             }
         } else if let Some(until) = self.state.locked_until(AttemptTarget::User(subject), self.at)
             && !self.is_by_helpdesk()

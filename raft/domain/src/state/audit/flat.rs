@@ -163,6 +163,7 @@ impl AuditEvent {
             Self::LockLifted => "attempt.unlock",
             Self::Objected { .. } => "user.object",
             Self::ObjectionCleared => "objection.clear",
+            Self::UnlockRefused => "account.unlock",
             Self::LossesAccepted => "task.accept-losses",
             Self::ResetElsewhere { .. } => "password.reset-elsewhere",
             Self::Contact(ContactEvent::Recorded(_)) => "contact.record",
@@ -297,6 +298,7 @@ impl AuditEvent {
             | Self::EarlierPasswordTyped
             | Self::RadiusServerChanged { fails_open: true, .. }
             | Self::ChallengeRefused
+            | Self::UnlockRefused
             | Self::ConfigRefused(..)
             | Self::DrillEnded { ok: false, .. }
             | Self::Backup(BackupEvent::Failed(_))

@@ -51,6 +51,7 @@ impl AuditEvent {
             | Self::PasswordWouldBeRefused(_)
             | Self::ChallengeAnswered
             | Self::ChallengeRefused
+            | Self::UnlockRefused
             | Self::AnswersShown { .. }
             | Self::Contact(ContactEvent::Recorded(_) | ContactEvent::Notified(_))
             | Self::NotificationsChosen => EventGroup::Accounts,

@@ -34,7 +34,7 @@ impl Action {
             Self::CountNamedAttempt(_) | Self::DecideNamedAttempt { .. } | Self::RecordAllowances(_) | Self::WithEmails(..) | Self::QueuePromisedEmails(_) => {
                 FeatureLevel::TWELFTH
             }
-            Self::ReviewRecoveryCodes(_) => FeatureLevel::TWELFTH,
+            Self::ReviewRecoveryCodes(_) | Self::Record { event: AuditEvent::UnlockRefused, .. } => FeatureLevel::TWELFTH,
             Self::Backup(change) if change.needs_twelfth_level() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_sealed_webhook_path() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_vouching() => FeatureLevel::TWELFTH,

@@ -75,7 +75,7 @@ impl OperatorNames {
         Self::add_logon_names(ports, state, people, PersonalData::Shown, BTreeMap::new()).await
     }
 
-    /// Also names these people. An entry has only the first user of its record.
+    /// Also names these people. An entry lacks the users of a record that is about several.
     pub async fn add_people(&mut self, ports: &Ports, state: &RealmState, people: BTreeSet<KeyedHash>) {
         let names = std::mem::take(&mut self.names);
         self.names = Self::add_logon_names(ports, state, people, PersonalData::Shown, names).await.names;
