@@ -23,9 +23,9 @@ pub struct MigrateArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The alias of the domain connection [default: the only one]
+    /// The alias of the domain connection.
     #[arg(long = "domain")]
-    pub alias: Option<String>,
+    pub alias: String,
     /// Also accept profiles that passquorum did not write itself, such as after a restore of the directory. Find out first who
     /// changed them: anyone who can write the attribute may have put a user's earlier profile back.
     #[arg(long)]

@@ -154,10 +154,8 @@ fn verify(args: &VerifyArgs) -> Result<(), CliError> {
             super::escape_controls(&backup.manifest.realm_name)
         ))?;
         let policies = backup.state.config().map_or(0, |config| config.policies.len());
-        print_line(&format!(
-            "policies: {policies}, registered methods: {}",
-            backup.state.all_credentials().count()
-        ))?;
+        let methods = backup.manifest.sections.get("credentials").map_or(0, |section| section.records);
+        print_line(&format!("policies: {policies}, registered methods: {methods}"))?;
         if args.verbose {
             let SealedFileHeader { epoch, term, index, .. } = &backup.header;
             print_line(&format!("log index {index} in term {term}, epoch {epoch}"))?;

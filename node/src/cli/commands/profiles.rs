@@ -31,12 +31,11 @@ async fn domain_alias(output: &OutputArgs, named: Option<&str>) -> Result<String
 }
 
 pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
-    let alias = domain_alias(&args.output, args.alias.as_deref()).await?;
     if !args.dry_run {
         backup_warning::confirm_without_backup(&args.output).await?;
     }
     let body = json!({
-        "domain": alias,
+        "domain": args.alias,
         "accept_rewritten": args.accept_rewritten,
         "dry_run": args.dry_run,
     });

@@ -112,6 +112,7 @@ impl World {
             format!("user,question,answer\n{}", answers.concat()),
         )
         .unwrap();
+        fs::write(world.dir.path().join("patch.json"), r#"{"general": {"session": "20m"}}"#).unwrap();
         fs::write(world.dir.path().join("contacts.csv"), "user,contact\ncarol,\n").unwrap();
         world.first = Some(first);
         world

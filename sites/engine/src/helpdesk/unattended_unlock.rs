@@ -70,6 +70,15 @@ pub async fn unlock(
     let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let UserMatch::One(matches) = users::find(ports, config, name).await? else {
+        let note = with_ticket(&format!("{:?}", name.to_string()), ticket);
+        ports
+            .record_audit(
+                actor,
+                AuditEvent::UnlockRefused,
+                None,
+                &format!("{note}: No single user has this name."),
+            )
+            .await?;
         return Err(AppError::new(ErrorCode::NotFound)
             .with_message("No single user has this name. Use DOMAIN\\name or the user principal name."));
     };

@@ -33,10 +33,12 @@ const RETIRED_KEYS: &[&str] = &[
     "methods-check-lead",
     "methods-none",
     "methods-not-for-staff",
+    "objection-one-request",
     "offline-task-about",
     "passcode-once",
     "reset-not-for-staff",
     "rule-on-change",
+    "sign-in-other-factors",
 ];
 
 /// An error in a file.
