@@ -1034,6 +1034,7 @@ class Recipes:
     def listNotices(self): self.get("listNotices")
 
     def forgetClaim(self): self.get("forgetClaim", [404], body={"name": "alice"})
+    def unlockAccount(self): self.get("unlockAccount", [404], body={"name": "nobody-at-all", "ticket": "INC-1"})
 
     def explainUser(self):
         found = [self.get("explainUser", body={"name": name}).json()["found"] for name in ("alice", "nobody-at-all")]

@@ -217,7 +217,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     assert!(text.contains("There was nothing to do."), "the account was not locked: {text}");
     let shown = browser.texts("code.passcode").await.unwrap();
     assert!(world.domain.bind_works("alice", &shown[0]).await.unwrap(), "what was shown binds");
-    assert!(text.contains("hugo set a new password"), "{text}");
+    assert!(text.contains("Hugo Test set a new password"), "{text}");
     picture(&browser, "26-helpdesk-workflow-done").await;
     browser.press("العربية").await.unwrap();
     browser.wait_for_text("البحث عن مستخدم").await.unwrap();
