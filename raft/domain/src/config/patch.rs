@@ -303,10 +303,7 @@ impl Merge {
 /// What a whole object leaves out stays, since an absent safeguard would read as off.
 fn overlay(target: &mut Value, written: &Value) {
     match (target, written) {
-        // Another variant of an enum replaces the present one.
-        (Value::Object(members), Value::Object(changes))
-            if members.len() > 1 || changes.len() != 1 || members.keys().eq(changes.keys()) =>
-        {
+        (Value::Object(members), Value::Object(changes)) => {
             for (key, change) in changes {
                 overlay(members.entry(key.as_str()).or_insert(Value::Null), change);
             }
@@ -321,5 +318,20 @@ fn with_variant(item: &Value, key: &str, change: &Value) -> Value {
     match tags.find(|tag| tag.eq_ignore_ascii_case(key)) {
         Some(tag) if change.is_object() && change.get(tag).is_none() => json!({ tag: change }),
         _ => change.clone(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_namesake_keeps_the_safeguard_that_the_patch_leaves_out() {
+        let mut stored = json!({ "helpdesk": { "verification": { "questions": 1 } } });
+        overlay(&mut stored, &json!({ "helpdesk": { "tasks": ["reset-password"] } }));
+        assert_eq!(
+            stored["helpdesk"],
+            json!({ "verification": { "questions": 1 }, "tasks": ["reset-password"] })
+        );
     }
 }

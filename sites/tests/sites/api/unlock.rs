@@ -5,6 +5,8 @@ use super::{Answer, Api};
 use crate::browser::{Browser, STEP, start};
 use crate::helpdesk_tasks::by_method::{edit_policy, subject};
 use crate::notify::{enable_email, letters};
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::audit::AuditEvent;
@@ -71,13 +73,15 @@ async fn staff_an_objection_and_the_policy_stop_an_unlock() {
 #[tokio::test]
 async fn an_unlock_ends_no_self_service_lock() {
     let api = realm();
+    crate::identity::configure(&api.world, |config| config.general.attempts.one_password_counter = true);
+    api.world.directory.add_lockout(DomainLockout::new(5, Some(Span::minutes(30))).into());
     for _ in 0..6 {
         let mut browser = Browser::new(api.world.node("n1"));
         start(&mut browser, "register", "alice").await;
         browser.post(STEP, &[("password", "A-Wrong-Guess")]).await;
     }
-    let lock_end =
-        || api.world.consensus.state().latest_lock_end(subject(&api.world, "alice"), api.world.ports().now());
+    let password = AttemptTarget::Password(subject(&api.world, "alice"));
+    let lock_end = || api.world.consensus.state().locked_until(password, api.world.ports().now());
     let before = lock_end();
     assert!(before.is_some());
     assert_eq!(unlock(&api, "alice").await.json()["was_locked"], true);

@@ -34,7 +34,7 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
-    /// Whether nobody has verified the caller.
+    /// Whether no operator has verified the caller.
     fn is_unattended_unlock(&self, kind: TicketKind) -> bool {
         kind == TicketKind::Unlock
             && matches!(self.actor, Actor::ApiToken(_) | Actor::LocalOperator(_))
