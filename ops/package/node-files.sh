@@ -28,7 +28,8 @@ install_node_files() {
     install -D --mode 644 --target-directory "$doc" "$top"/*.md
     install -D --mode 644 --target-directory "$doc/docs" "$top"/docs/*
     "$top/ops/book.py" "$doc/html" >/dev/null
-    for example in haproxy/haproxy.cfg haproxy/errors/no-node.html haproxy/errors/unknown-outcome.html \
+    for example in haproxy/haproxy.cfg haproxy/haproxy-dmz.cfg \
+        haproxy/errors/no-node.html haproxy/errors/unknown-outcome.html \
         proxies/nginx.conf proxies/apache.conf proxies/Caddyfile \
         keepalived/keepalived.conf prometheus/prometheus.yml prometheus/alerts.yml grafana/passquorum.json \
         backup/s3-upload.sh admx/prm_gina.admx package/compose.yaml; do

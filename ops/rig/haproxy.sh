@@ -13,6 +13,7 @@
 #   RIG_NODE_NAMES="node.passquorum node.passquorum perimeter.passquorum"   what the certificate of each must name, if not what the
 #                                settings say
 #   RIG_NODE_CA=FILE             the authority that the nodes' certificates are checked against
+#   RIG_CONFIG=FILE              another of the shipped configurations
 #   RIG_CONNECTIONS=2000         how many it holds
 #   RIG_CHECK_INTERVAL=200ms     how often it asks each node whether it is ready
 #   DIR/deny                     if it exists, an ACL whose requests are refused
@@ -29,15 +30,15 @@ fi
 dir=$(realpath --canonicalize-missing "$2")
 pid_file=$dir/haproxy.pid
 
-settings=$here/../haproxy/haproxy.cfg
+settings=${RIG_CONFIG:-$here/../haproxy/haproxy.cfg}
 
 # Only addresses, files and check times differ from what operators are given.
 set_environment() {
-    local nodes names
+    local nodes names index
     read -r -a nodes <<<"$RIG_NODES"
     read -r -a names <<<"${RIG_NODE_NAMES:-}"
     export PASSQUORUM_HTTP=$RIG_PLAIN PASSQUORUM_HTTPS=$RIG_LISTEN PASSQUORUM_SITE_CERTIFICATE=$dir/site.pem
-    export PASSQUORUM_NODE_1=${nodes[0]} PASSQUORUM_NODE_2=${nodes[1]} PASSQUORUM_NODE_3=${nodes[2]}
+    for index in "${!nodes[@]}"; do export "PASSQUORUM_NODE_$((index + 1))=${nodes[index]}"; done
     if ((${#names[@]})); then
         export PASSQUORUM_NODE_1_NAME=${names[0]} PASSQUORUM_NODE_2_NAME=${names[1]} PASSQUORUM_NODE_3_NAME=${names[2]}
     fi

@@ -46,7 +46,7 @@ impl HaProxy {
         nodes: &[String; 3],
         node_authority: &Path,
     ) -> Result<Self, RigError> {
-        Self::with_names(dir, address, nodes, None, node_authority).await
+        Self::start(dir, address, nodes, None, node_authority).await
     }
 
     /// As [`Self::as_shipped`], but the nodes' certificates must have these names.
@@ -61,14 +61,29 @@ impl HaProxy {
         node_authority: &Path,
     ) -> Result<Self, RigError> {
         let address = (Ipv4Addr::LOCALHOST, port).into();
-        Self::with_names(dir, address, nodes, Some(names.join(" ")), node_authority).await
+        Self::start(dir, address, nodes, Some(("RIG_NODE_NAMES", names.join(" "))), node_authority).await
     }
 
-    async fn with_names(
+    /// As [`Self::as_shipped`], with another configuration file and any number of nodes.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the script's output.
+    pub async fn with_config(
+        dir: &Path,
+        port: u16,
+        config: &Path,
+        nodes: &[String],
+        node_authority: &Path,
+    ) -> Result<Self, RigError> {
+        let setting = ("RIG_CONFIG", config.display().to_string());
+        Self::start(dir, (Ipv4Addr::LOCALHOST, port).into(), nodes, Some(setting), node_authority).await
+    }
+
+    async fn start(
         dir: &Path,
         address: SocketAddr,
-        nodes: &[String; 3],
-        names: Option<String>,
+        nodes: &[String],
+        setting: Option<(&'static str, String)>,
         node_authority: &Path,
     ) -> Result<Self, RigError> {
         let mut settings = vec![
@@ -77,7 +92,7 @@ impl HaProxy {
             ("RIG_NODES", nodes.join(" ")),
             ("RIG_NODE_CA", node_authority.display().to_string()),
         ];
-        settings.extend(names.map(|names| ("RIG_NODE_NAMES", names)));
+        settings.extend(setting);
         let haproxy = Self { script: Script::new("haproxy.sh", dir, settings), address };
         haproxy.script.run("up").await?;
         Ok(haproxy)

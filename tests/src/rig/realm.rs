@@ -20,7 +20,7 @@ use crate::{ports, wait};
 const VOTES: Duration = Duration::from_secs(60);
 const ALIAS: &str = "CORP";
 /// The place (the slot for ports and a directory) of the DMZ node.
-const DMZ_NODE: u64 = 4;
+pub const DMZ_NODE: u64 = 4;
 
 /// The questions of the realm's policy: all are mandatory.
 pub const QUESTIONS: [&str; 2] =
@@ -120,6 +120,11 @@ impl Realm {
         node_dir(&self.dir, slot).join("keys")
     }
 
+    /// Where the node at a place serves its sites.
+    pub fn site_address(&self, slot: u64) -> String {
+        format!("127.0.0.1:{}", site_port(slot, self.first_port))
+    }
+
     /// Where the node at a place listens for its peers.
     pub fn peer_address(&self, slot: u64) -> String {
         format!("127.0.0.1:{}", site_port(slot, self.first_port) + 1)
@@ -194,6 +199,14 @@ impl Realm {
     pub async fn join_dmz(&mut self) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "dmz-learner").await?;
         join(&self.dir, DMZ_NODE, self.first_port, &token).await?;
+        self.start_dmz().await
+    }
+
+    /// Starts the DMZ node that has joined at its place, and waits until it is ready. Returns its id.
+    ///
+    /// # Errors
+    /// As [`Cluster::add`].
+    pub async fn start_dmz(&mut self) -> Result<u64, RigError> {
         self.cluster.add(info(&self.dir, DMZ_NODE, self.first_port)?).await?;
         Ok(DMZ_NODE)
     }

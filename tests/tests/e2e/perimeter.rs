@@ -1,6 +1,8 @@
 //! A reset from outside, through Chromium, HAProxy, a DMZ node, a voter and a real domain. The leader dies on the
 //! way. At the end all voters die, and then the DMZ node.
 
+mod recipe;
+
 use crate::World;
 use crate::journey::{
     FORGOTTEN, choose_password, give_answers, nothing_planted_is_on_disk, picture, screenshots, start_task,
@@ -10,21 +12,12 @@ use passquorum_tests::rig::haproxy::HaProxy;
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::samba::seeded_password;
-use passquorum_tests::{ports, wait};
+use passquorum_tests::wait;
 use reqwest::{Client, StatusCode};
 use std::time::Duration;
 
 /// How long the realm may take to recover. This is only a timeout, not a performance target.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
-
-/// The shipped configuration lists three nodes. Here all three are the DMZ node.
-async fn balance(world: &World, node: u64) -> HaProxy {
-    let address = world.base(node).trim_start_matches("https://").to_owned();
-    let nodes = [(); 3].map(|()| address.clone());
-    let dir = world.dir.path().join("haproxy");
-    let names = ["perimeter.passquorum"; 3];
-    HaProxy::expecting(&dir, ports::block(2).unwrap(), &nodes, names, &world.realm.ca_file()).await.unwrap()
-}
 
 /// Waits until the DMZ node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
 /// node answers through the balancer.
@@ -76,10 +69,12 @@ async fn assert_unavailable(browser: &Browser, url: &str, code: &str, name: &str
 #[tokio::test]
 async fn reset_through_the_dmz_survives_leader_failure() {
     let mut world = World::start().await;
-    let node = world.realm.join_dmz().await.unwrap();
-    let balancer = balance(&world, node).await;
+    let (node, balancer) = recipe::follow(&mut world).await;
     let site = balancer.url();
     let client = https::client(Trust::Ca(&balancer.ca_pem().unwrap())).unwrap();
+    for path in ["/admin/", "/Helpdesk/", "/api/v1/status", "/%6detrics"] {
+        assert_eq!(fetch_page(&client, &format!("{site}{path}")).await.0, StatusCode::FORBIDDEN, "{path}");
+    }
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
 
     start_task(&browser, &site, "register", "alice").await;
