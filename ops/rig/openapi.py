@@ -478,6 +478,9 @@ class Recipes:
                 break
             after, last = page["records"][-1]["seq"], page["last"]
 
+    def beginWatch(self):
+        self.get("beginWatch", [200])
+
     def recordDrill(self):
         self.get("recordDrill", [204], body={"event": "begun", "drill": "openapi"})
         self.get("recordDrill", [204], body={"event": "ended", "drill": "openapi", "ok": True})

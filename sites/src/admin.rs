@@ -16,6 +16,7 @@ mod dashboard;
 pub mod designer;
 pub mod directory;
 mod directory_rights;
+mod drills;
 mod factors;
 pub mod form;
 pub(crate) mod fuzzing;
@@ -129,6 +130,10 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::Enter),
     StaffRoute::get("/admin/cluster", || routing::get(cluster::show_fragment))
         .require_permission(Permission::Enter),
+    StaffRoute::get("/admin/drills/{id}", || routing::get(drills::show_report))
+        .require_permission(Permission::ViewAudit),
+    StaffRoute::get("/admin/drills/{id}/json", || routing::get(drills::download_report))
+        .require_permission(Permission::ViewAudit),
     StaffRoute::get("/admin/instances", || routing::get(cluster::show_cluster))
         .require_permission(Permission::Enter),
     StaffRoute::get("/admin/instances/{id}", || routing::get(node_url::show_form))

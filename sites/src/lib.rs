@@ -14,6 +14,7 @@
 
 pub mod admin;
 pub mod api;
+pub mod drill_report;
 pub mod helpdesk;
 
 pub mod extract;

@@ -45,7 +45,7 @@ macro_rules! static_file {
     };
 }
 
-static STATIC_FILES: [StaticFile; 23] = [
+static STATIC_FILES: [StaticFile; 24] = [
     static_file!("passquorum.css", CSS_MIME),
     static_file!("passquorum.js", JS_MIME),
     static_file!("rules.js", JS_MIME),
@@ -68,6 +68,7 @@ static STATIC_FILES: [StaticFile; 23] = [
     static_file!("helpdesk.css", CSS_MIME),
     static_file!("reports.css", CSS_MIME),
     static_file!("tour.css", CSS_MIME),
+    static_file!("drill.css", CSS_MIME),
     static_file!("logo.svg", "image/svg+xml"),
 ];
 

@@ -2,12 +2,16 @@
 //!
 //! A URL to which no node has ever connected proves nothing: a firewall may be in between, or its load balancer may not exist yet.
 
+pub use crate::self_service::probe::ProbeResponse;
+
 use crate::extract::cookies::BROWSER_COOKIE;
 use crate::self_service::probe::{FILL_FIELD, FORM_BYTES, PROBE_PATH};
 use bytes::Bytes;
 use futures::future::join_all;
 use http::{Method, Request, Response, StatusCode, header};
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::Instance;
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::health_report::UserSuccess;
 use passquorum_domain::types::time::Timestamp;
@@ -44,6 +48,11 @@ pub enum SiteFailure {
 }
 
 impl SiteFailure {
+    #[must_use]
+    pub fn has_connected(&self) -> bool {
+        !matches!(self, Self::Unreachable(_) | Self::Timeout { has_connected: false })
+    }
+
     /// A proxy's page may differ in each answer.
     fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
@@ -80,12 +89,8 @@ impl SiteRecords {
         F: Future<Output = Result<Response<Bytes>, SiteFailure>>,
     {
         let (state, board) = (ports.consensus.local_state(), ports.consensus.board());
-        let mut reports = board.peers();
-        reports.insert(ports.consensus.node_id(), board.own());
-        let nodes = state.instances().filter(|node| {
-            !node.is_removed() && reports.get(&node.id).is_none_or(|report| !report.lacks_self_service)
-        });
-        let urls: BTreeSet<_> = nodes.map(|node| node.site_url.as_str()).collect();
+        let urls: BTreeSet<_> =
+            self_service_nodes(ports, &state).iter().map(|node| node.site_url.as_str()).collect();
         if !urls.is_empty() {
             self.0.retain(|url, _| urls.contains(url.as_str()));
         }
@@ -130,11 +135,7 @@ impl SiteRecords {
     }
 
     fn record(&mut self, url: &str, failure: Option<SiteFailure>) {
-        let has_connected = !matches!(
-            failure,
-            Some(SiteFailure::Unreachable(_) | SiteFailure::Timeout { has_connected: false })
-        );
-        if has_connected || self.0.contains_key(url) {
+        if failure.as_ref().is_none_or(SiteFailure::has_connected) || self.0.contains_key(url) {
             let record = self.0.entry(url.to_owned()).or_default();
             record.failures =
                 if failure.is_some() { MIN_FAILURES.min(record.failures.saturating_add(1)) } else { 0 };
@@ -169,6 +170,21 @@ impl SiteRecords {
     }
 }
 
+pub(crate) fn self_service_nodes<'a>(ports: &Ports, state: &'a RealmState) -> Vec<&'a Instance> {
+    let board = ports.consensus.board();
+    let mut reports = board.peers();
+    reports.insert(ports.consensus.node_id(), board.own());
+    let serves = |node: &&Instance| reports.get(&node.id).is_none_or(|report| !report.lacks_self_service);
+    state.instances().filter(|node| !node.is_removed()).filter(serves).collect()
+}
+
+/// Makes a request the probe's form, with more fields such as `&name=value`.
+pub fn into_form(request: http::request::Builder, fields: &str) -> http::Result<Request<Bytes>> {
+    let request =
+        request.method(Method::POST).header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
+    request.body(format!("{FILL_FIELD}={}{fields}", "x".repeat(FORM_BYTES)).into())
+}
+
 pub fn build_request(url: &SiteUrl, path: &str) -> http::request::Builder {
     Request::get(format!("{}{path}", url.prefix()))
         .header(header::HOST, url.authority().trim_end_matches(":443"))
@@ -190,16 +206,10 @@ where
         let token = csrf::token(ports, browser).ok()?;
         let [_, live] = PATHS;
         let (path, expected) = if has_probe { (PROBE_PATH, token.as_str()) } else { live };
-        let mut request = build_request(&url, path)
+        let request = build_request(&url, path)
             .header(header::COOKIE, format!("{BROWSER_COOKIE}={}", browser.encode()));
-        let mut body = Bytes::new();
-        if is_form {
-            request = request
-                .method(Method::POST)
-                .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
-            body = format!("{FILL_FIELD}={}", "x".repeat(FORM_BYTES)).into();
-        }
-        let response = match send(url.clone(), request.body(body).ok()?).await {
+        let request = if is_form { into_form(request, "") } else { request.body(Bytes::new()) };
+        let response = match send(url.clone(), request.ok()?).await {
             Ok(response) if response.status() == StatusCode::TOO_MANY_REQUESTS => return None,
             Ok(response) => response,
             Err(failure) => return Some(Err(failure)),

@@ -44,7 +44,7 @@ pub(crate) async fn run(ports: Ports, data: DataDir) {
         let send = |url: SiteUrl, request| {
             let ends = Arc::clone(&ends);
             async move {
-                let (response, end) = send_checked(&url, request).await?;
+                let (response, end) = send_checked(&url, &url.authority(), request).await?;
                 ends.lock().await.extend(end.map(|at| (url.to_string(), at)));
                 Ok(response)
             }
@@ -71,12 +71,13 @@ fn is_presented_by_node(board: &FindingBoard, expiry: &Expiry) -> bool {
 
 /// Also returns the end of the certificate, unless that is near only because its life is short. Its issuer is not judged, since browsers
 /// may trust one that this host does not.
-async fn send_checked(
+pub(crate) async fn send_checked(
     url: &SiteUrl,
+    address: &str,
     request: Request<Bytes>,
 ) -> Result<(Response<Bytes>, Option<Timestamp>), SiteFailure> {
     let presented = PresentedChain::default();
-    let response = send(url, request, Arc::clone(&presented)).await?;
+    let response = send(url, address, request, Arc::clone(&presented)).await?;
     let certificate = presented.get().and_then(|chain| chain.first()).map_or(&[][..], Vec::as_slice);
     let validity =
         validity_of(&certificate.into()).ok_or_else(|| broken("its certificate cannot be read"))?;
@@ -108,9 +109,11 @@ pub(crate) async fn check_answer(url: &SiteUrl) -> Result<(), String> {
         let request =
             way_in::build_request(url, path).body(Bytes::new()).map_err(|error| error.to_string())?;
         let response =
-            send(url, request, PresentedChain::default()).await.map_err(|failure| match failure {
-                SiteFailure::Unreachable(cause) | SiteFailure::Broken(cause) => cause,
-                _ => "it does not answer in time".to_owned(),
+            send(url, &url.authority(), request, PresentedChain::default()).await.map_err(|failure| {
+                match failure {
+                    SiteFailure::Unreachable(cause) | SiteFailure::Broken(cause) => cause,
+                    _ => "it does not answer in time".to_owned(),
+                }
             })?;
         if String::from_utf8_lossy(response.body()).contains(expected)
             || response.status() == StatusCode::TOO_MANY_REQUESTS
@@ -124,11 +127,12 @@ pub(crate) async fn check_answer(url: &SiteUrl) -> Result<(), String> {
 
 async fn send(
     url: &SiteUrl,
+    address: &str,
     request: Request<Bytes>,
     presented: PresentedChain,
 ) -> Result<Response<Bytes>, SiteFailure> {
     let deadline = Instant::now() + TIMEOUT;
-    let stream = timeout_at(deadline, client::dial_any(url.authority()))
+    let stream = timeout_at(deadline, client::dial_any(address))
         .await
         .map_err(|_| SiteFailure::Timeout { has_connected: false })?;
     let stream = stream.map_err(|error| SiteFailure::Unreachable(error.to_string()))?;
@@ -170,7 +174,7 @@ mod tests {
             let key = KeyPair::generate().unwrap();
             let tls = acceptor(&params.self_signed(&key).unwrap(), &key);
             let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-            let url = format!("https://{}/reset", listener.local_addr().unwrap()).parse().unwrap();
+            let url: SiteUrl = format!("https://{}/reset", listener.local_addr().unwrap()).parse().unwrap();
             let server = async {
                 let mut stream = tls.accept(listener.accept().await.unwrap().0).await.unwrap();
                 let mut head = [0; 16];
@@ -180,7 +184,8 @@ mod tests {
                 stream
             };
             let request = way_in::build_request(&url, "/live").body(Bytes::new()).unwrap();
-            let result = format!("{:?}", tokio::join!(send_checked(&url, request), server).0);
+            let address = url.authority();
+            let result = format!("{:?}", tokio::join!(send_checked(&url, &address, request), server).0);
             assert!(result.contains(expected), "{expected}: {result}");
         }
     }

@@ -57,7 +57,7 @@ pub use directory::{
     AccountArgs, CheckArgs, DelegateArgs, DelegationFormat, DirectoryCommand, MirrorCommand, PointsCommand,
     PushTarget, RemovePointArgs, SelftestArgs,
 };
-pub use drill::{DrillArgs, DrillName};
+pub use drill::{DrillArgs, DrillChoice, DrillCommand, DrillName, WatchArgs};
 pub use factors::{FactorsCommand, SetSecretArgs};
 pub use history::{EraseArgs, HistoryCommand, MoveHistoryArgs};
 pub use keys::{KeysCommand, RetireArgs, RotateCaArgs};

@@ -1,4 +1,4 @@
-//! The drills. Each makes a cluster of its own and must leave no trace.
+//! The drills. Each makes a cluster of its own and must leave only its report.
 
 use crate::drill_report::{drill, timeline};
 use crate::program::command;

@@ -148,7 +148,9 @@ async fn live_drills_leave_the_realm_as_it_was() {
     let mut kept: Vec<_> = kept.map(|name| name.into_string().unwrap()).collect();
     kept.sort();
     let drills: Vec<_> = kept.iter().map(|name| name.split_once("Z-").unwrap().1).collect();
-    assert_eq!(drills, ["kill-leader.json", "rotate-keys.json", "restore-backup.json"], "{kept:?}");
+    let expected = ["kill-leader", "rotate-keys", "restore-backup"]
+        .map(|name| [format!("{name}.html"), format!("{name}.json")]);
+    assert_eq!(drills, expected.concat(), "{kept:?}");
 
     let audit = realm.request(Method::GET, 1, "/api/v1/audit?limit=1000", "").await.1;
     for event in ["DrillBegun", "DrillEnded"] {

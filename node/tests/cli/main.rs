@@ -47,4 +47,5 @@ mod site_learner;
 mod spe;
 mod test_copy;
 mod usage;
+mod watch;
 mod zones;

@@ -3,6 +3,7 @@
 use crate::golden::hold_drill;
 use crate::program::command;
 use serde_json::Value;
+use std::path::Path;
 
 /// Runs a drill to its end and returns its report.
 pub(crate) fn drill(name: &str, more: &[&str]) -> Value {
@@ -15,7 +16,12 @@ pub(crate) fn drill(name: &str, more: &[&str]) -> Value {
         .unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert!(output.status.success(), "{name}: {stderr}{}", String::from_utf8_lossy(&output.stdout));
-    assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{name} leaves something behind");
+    let list =
+        |dir: &Path| Vec::from_iter(std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()));
+    let [kept] = &list(folder.path())[..] else { panic!("{name} leaves no single folder") };
+    assert_eq!(list(kept).len(), 2, "{name} leaves more than its report");
+    let page = std::fs::read_to_string(kept.join("report.html")).unwrap();
+    assert!(page.contains("<rect class=\"leader\" x=") && page.contains("node-3"), "{page}");
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!((&report["drill"], &report["ok"]), (&Value::from(name), &Value::from(true)), "{report}");
     assert_eq!((&report["nodes"], &report["live"]), (&Value::from(3), &Value::from(false)), "{report}");

@@ -75,10 +75,11 @@ use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
+use crate::types::blob::Blob;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
     ApiTokenId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId, KeyedHash, NodeId,
-    RealmId, RequestId, Revision, TicketId, WebhookId,
+    RealmId, RequestId, Revision, TicketId, WatchId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -262,6 +263,11 @@ tables! {
             cell!(ContactObjection), [When(contact::ContactObjection::is_expired), WithUser(|user| *user)], Keep;
         vouchers: Voucher(voucher: KeyedHash) => vouching::VoucherRecord,
             cell!(Voucher), [When(vouching::VoucherRecord::is_expired), WithUser(|voucher| *voucher)], Keep;
+        /// A watch goes on through a recovery, and counts the writes that it cost.
+        drill_watches: DrillWatch(id: WatchId) => drill::DrillWatch,
+            cell!(DrillWatch), [When(drill::DrillWatch::is_expired)], Keep;
+        drill_reports: DrillReport(audit_seq: u64) => Blob,
+            cell!(DrillReport), [], Keep;
     }
 
     // In a large realm these are nearly all of the state, so work on the whole state neither sorts nor copies them. Their encoded keys

@@ -10,6 +10,7 @@ mod approval;
 mod call;
 mod confirmation;
 mod consent;
+pub mod drill;
 pub mod dry_run;
 pub mod engine;
 mod objection;
@@ -32,6 +33,7 @@ use crate::run::{RunConfig, RunProgress};
 use crate::visitor::session::SealedRun;
 use crate::visitor::variant_index::VariantIndex;
 use crate::visitor::{FormData, Visitor};
+use drill::DrillAnswer;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::{Activity, RestartOnError, WorkflowKind};
 use passquorum_domain::types::ids::WorkflowId;
@@ -77,6 +79,9 @@ pub trait SelfService: Send + Sync {
 
     /// Ends a run for every copy of its cookie.
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError>;
+
+    /// Probes the realm for a drill. The form has its pass.
+    async fn probe(&self, visitor: &Visitor, form: FormData) -> Result<DrillAnswer, AppError>;
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -138,6 +143,8 @@ pub enum SelfServiceRequest {
     End { run: SealedRun },
     /// Confirm "This was not me".
     Object { form: FormData },
+    /// Probe the realm for a drill.
+    Probe { form: FormData },
 }
 
 impl SelfServiceRequest {
@@ -188,6 +195,7 @@ pub enum SelfServiceResponse {
     /// The objection set no lock.
     OnlyAlerted,
     ContactSuspended,
+    Probed(DrillAnswer),
 }
 
 #[derive(Serialize, Deserialize)]

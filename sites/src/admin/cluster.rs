@@ -6,7 +6,9 @@ mod joining;
 pub(super) mod node_url;
 
 use super::context::AdminContext;
+use super::drills;
 use super::form::edit::PageNotice;
+use crate::drill_report::DrillReport;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
 use askama::Template;
@@ -43,6 +45,7 @@ struct ClusterPage {
     notice: PageNotice,
     expiries: BTreeSet<(Timestamp, String)>,
     joining: Option<JoinAddresses>,
+    drills: Option<Vec<(u64, DrillReport)>>,
     view: ClusterOverview,
 }
 
@@ -242,6 +245,10 @@ pub(super) async fn show_cluster(
         expiries: if may_view_realm(&context) { list_expiries(&context) } else { BTreeSet::new() },
         joining: JoinAddresses::find(&context.app.ports.consensus.status())
             .filter(|_| may_view_realm(&context)),
+        drills: context
+            .rights
+            .allows(Permission::ViewAudit, None)
+            .then(|| drills::list_reports(&context.app.ports.consensus.local_state()).collect()),
         view: build_overview(&context),
     })
 }

@@ -166,12 +166,30 @@ paths:
     post:
       operationId: recordDrill
       tags: [realm]
-      summary: Leaves the beginning or the end of a drill in the audit.
+      summary: Leaves the beginning or the end of a drill in the audit, and keeps its report for the Admin site.
       security: [{token: [nodes]}]
-      x-body-limit: 65536
+      x-body-limit: 1048576
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Drill'}}}}
       responses:
         '204': {description: Recorded.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/drills/watches:
+    post:
+      operationId: beginWatch
+      tags: [realm]
+      summary: Begins a drill that watches a failover, and gives it a pass for each site URL.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: Begun., content: {application/json: {schema: {$ref: '#/components/schemas/Watch'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -3061,7 +3079,14 @@ components:
     Drill:
       oneOf:
         - {type: object, additionalProperties: false, required: [event, drill], properties: {event: {const: begun}, drill: {$ref: '#/components/schemas/DrillName'}}}
-        - {type: object, additionalProperties: false, required: [event, drill, ok], properties: {event: {const: ended}, drill: {$ref: '#/components/schemas/DrillName'}, ok: {type: boolean}}}
+        - {type: object, additionalProperties: false, required: [event, drill, ok], properties: {event: {const: ended}, drill: {$ref: '#/components/schemas/DrillName'}, ok: {type: boolean}, report: {type: object, description: 'What `realm drill --json` prints, up to 256 KiB.'}, watch: {type: string, format: uuid, description: The watch that ends with this report.}}}
+    Watch:
+      type: object
+      additionalProperties: false
+      required: [id, entrances]
+      properties:
+        id: {type: string, format: uuid}
+        entrances: {type: array, items: {type: object, additionalProperties: false, required: [url, dmz, pass], properties: {url: {type: string}, dmz: {type: boolean}, pass: {type: string}}}}
     LabelRevision:
       type: object
       additionalProperties: false

@@ -281,8 +281,11 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/setup-link", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(setup::create_link)
     }),
-    route(Method::POST, "/api/v1/drills", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+    route(Method::POST, "/api/v1/drills", NODES_SCOPE, CONFIG_BODY_LIMIT, || {
         routing::post(drills::record_drill)
+    }),
+    route(Method::POST, "/api/v1/drills/watches", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(drills::begin_watch)
     }),
     route(Method::POST, "/api/v1/users/explain", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(users::explain_user)

@@ -12,7 +12,7 @@ use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::Placement;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
-use passquorum_domain::types::ids::{EmailId, NodeId, RealmId, Revision};
+use passquorum_domain::types::ids::{EmailId, NodeId, RealmId, Revision, WatchId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::SafeguardStatus;
@@ -37,6 +37,19 @@ pub struct NodeResponse {
     pub removed_at: Option<Timestamp>,
     #[serde(flatten)]
     pub placement: Placement,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct WatchResponse {
+    pub id: WatchId,
+    pub entrances: Vec<WatchEntrance>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct WatchEntrance {
+    pub url: String,
+    pub dmz: bool,
+    pub pass: String,
 }
 
 #[derive(Serialize, Deserialize)]

@@ -7,6 +7,7 @@ mod bundles;
 mod connected_systems;
 mod connection_fields;
 mod directory;
+mod drills;
 mod factors;
 mod first_password;
 mod helpdesk;

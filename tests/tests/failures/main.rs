@@ -15,6 +15,7 @@ mod cluster;
 mod costs;
 mod directory;
 mod disks;
+mod drill;
 mod epochs;
 mod failover;
 mod grid;
@@ -69,11 +70,18 @@ fn run_chosen(mut rows: Vec<&'static Row>, choice: &str) -> Vec<String> {
         Job::new("a healthy realm raises no false finding", healthy::watch),
         Job::new("two healthy servers behind nginx raise no false finding", healthy::watch_two_servers),
     ];
+    // Its users take most of the processors.
+    let mut alone =
+        vec![Job::new("a drill reports the interruptions of real resets", drill::watch_failovers)];
     for part in choice.split('|').filter(|_| choice != "all") {
-        assert!(crowded.iter().chain(&quiet).any(|job| job.name.contains(part)), "no name contains {part:?}");
+        assert!(
+            crowded.iter().chain(&quiet).chain(&alone).any(|job| job.name.contains(part)),
+            "no name contains {part:?}"
+        );
     }
     let is_chosen = |job: &Job| choice == "all" || choice.split('|').any(|part| job.name.contains(part));
     crowded.retain(is_chosen);
     quiet.retain(is_chosen);
-    [runner::run_side_by_side(&crowded), runner::run_side_by_side(&quiet)].concat()
+    alone.retain(is_chosen);
+    [crowded, quiet, alone].map(|jobs| runner::run_side_by_side(&jobs)).concat()
 }

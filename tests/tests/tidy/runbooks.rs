@@ -33,6 +33,7 @@ fn a_test_runs_every_command_of_the_runbooks() {
     let drills = code_below("node/tests/");
     let live_drills = code_below("node/tests/cli/live_drill.rs");
     let is_run = |command: &str| match command.split(' ').collect::<Vec<_>>().as_slice() {
+        ["realm", "drill", "watch"] => drills.contains("[\"realm\", \"drill\", \"watch\""),
         ["realm", "drill", name] => drills.contains(&format!(" drill(\"{name}\", &[")),
         ["realm", "drill", name, "--live"] => live_drills.contains(&format!("(\"{name}\", \"")),
         ["realm", "drill", name, flag, _] => drills.contains(&format!(" drill(\"{name}\", &[\"{flag}\"")),

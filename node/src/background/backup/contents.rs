@@ -130,6 +130,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::Approval(_) | CellKey::ApproverCooldown(_) => "approvals",
         CellKey::Exchange(..) => "exchanges with services",
         CellKey::PasswordRecord(_) => "earlier passwords",
+        CellKey::DrillWatch(_) | CellKey::DrillReport(_) => "drills",
         CellKey::DirectoryCheck(_) => "checks of directories",
         CellKey::Controllers(_) => "states of domain controllers",
         CellKey::OfflineKeys => "keys for offline reset",

@@ -1,10 +1,45 @@
 //! The grammar of `realm drill`.
 
-use clap::{Args, ValueEnum};
+use super::OutputArgs;
+use clap::{Args, Subcommand, ValueEnum};
+use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
 
 /// `realm drill`.
+#[derive(Debug, Clone, Args)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+pub struct DrillChoice {
+    #[command(subcommand)]
+    pub command: Option<DrillCommand>,
+    #[command(flatten)]
+    pub rehearsal: Option<DrillArgs>,
+}
+
+#[derive(Debug, Clone, Subcommand)]
+pub enum DrillCommand {
+    /// Probe your realm's sites each second while you stop a server, a load balancer or a site, and write a report.
+    Watch(WatchArgs),
+}
+
+/// `realm drill watch`.
+#[derive(Debug, Clone, Args)]
+pub struct WatchArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// End after this time, such as 10m [default: at Ctrl-C, or after four hours]
+    #[arg(long = "for", value_name = "SPAN")]
+    pub duration: Option<Span>,
+    /// The DMZ's load balancer, if the DMZ's URL leads to the internal nodes from this host.
+    #[arg(long, value_name = "HOST[:PORT]", value_parser = parse_https_address)]
+    pub dmz: Option<HostPort>,
+    /// Also write the report to this file: the page if its name ends in .html, and otherwise JSON.
+    #[arg(long, value_name = "FILE")]
+    pub report: Option<PathBuf>,
+}
+
+/// A rehearsal, in which the drill itself causes the failure.
 #[derive(Debug, Clone, Args)]
 pub struct DrillArgs {
     /// What to rehearse.
@@ -13,8 +48,8 @@ pub struct DrillArgs {
     /// The number of voters of the temporary cluster: 3 or 5.
     #[arg(long, default_value = "3", value_parser = parse_node_count, conflicts_with = "live")]
     pub nodes: u16,
-    /// An empty or new directory for the cluster and report.json; it is kept [default: a temporary directory, kept only if the
-    /// drill fails]. With --live: the data directory of this host's node [default: /var/lib/passquorum]
+    /// An empty or new directory for the cluster and the report; it is kept [default: a temporary directory, in which only the
+    /// report stays]. With --live: the data directory of this host's node [default: /var/lib/passquorum]
     #[arg(long)]
     pub dir: Option<PathBuf>,
     /// Rehearse on the real realm of this host's node. Allowed for kill-leader, rotate-keys and restore-backup, which are safe
@@ -30,7 +65,7 @@ pub struct DrillArgs {
     /// For rolling-upgrade: the path of the earlier release's executable, with which the cluster starts.
     #[arg(long, value_name = "PROGRAM", conflicts_with = "live")]
     pub earlier: Option<PathBuf>,
-    /// Also write the report to this file, as JSON.
+    /// Also write the report to this file: the page if its name ends in .html, and otherwise JSON.
     #[arg(long, value_name = "FILE")]
     pub report: Option<PathBuf>,
     /// Print one line of JSON.
@@ -81,6 +116,12 @@ impl DrillName {
             Self::RotateCa => "rotate-ca",
         }
     }
+}
+
+fn parse_https_address(text: &str) -> Result<HostPort, &'static str> {
+    text.parse()
+        .or_else(|_| format!("{text}:443").parse())
+        .map_err(|_| "use a name or address, such as 10.9.0.10 or lb.corp.example:443")
 }
 
 fn parse_node_count(text: &str) -> Result<u16, String> {

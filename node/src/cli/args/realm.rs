@@ -1,6 +1,6 @@
 //! The grammar of `realm`.
 
-use super::{DrillArgs, OutputArgs, RecoverArgs, TasksCommand};
+use super::{DrillChoice, OutputArgs, RecoverArgs, TasksCommand};
 use clap::{Args, Subcommand};
 
 /// `realm`.
@@ -11,8 +11,8 @@ pub enum RealmCommand {
     /// Secure the realm after all voters were reverted to VM or disk snapshots: revoke all temporary access codes, recovery
     /// codes and tokens, and rebuild the mirror.
     AcceptRollback(AcceptRollbackArgs),
-    /// Rehearse a failure on a temporary cluster, and measure how it recovers.
-    Drill(DrillArgs),
+    /// Watch a failover of your realm, or rehearse a failure on a temporary cluster, and write a report.
+    Drill(DrillChoice),
     /// Show the daily tasks and how many users have registered; run a task now.
     #[command(subcommand)]
     Task(TasksCommand),

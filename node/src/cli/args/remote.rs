@@ -104,6 +104,7 @@ mod tests {
         password connected-system check|list|remove|set|show
         policy add|audit|list|show|users
         policy workflow export|import|list|show
+        realm drill watch
         realm task leavers|run|show
         report list|methods|show
         status

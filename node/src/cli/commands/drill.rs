@@ -1,6 +1,6 @@
 //! `realm drill`: breaks a temporary cluster under load and repairs it with the commands that an operator would use. It
 //! measures how long no write was acknowledged (RTO) and how many acknowledged writes were lost (RPO). `--live`
-//! rehearses on the real realm what is safe there.
+//! rehearses on the real realm what is safe there, and `watch` measures a failure that people cause.
 //!
 //! The nodes of the cluster are processes on loopback. Nothing else on the host is touched.
 
@@ -10,11 +10,14 @@ mod conditions;
 mod destructive;
 mod dmz;
 mod full_disk;
+mod interruptions;
 mod journal;
 mod live;
 mod load;
 mod lock;
+mod node_log;
 mod ports;
+mod realm_record;
 mod relay;
 mod report;
 mod report_file;
@@ -22,14 +25,16 @@ mod restore_check;
 mod rotation;
 mod site_loss;
 mod upgrade;
+mod watch;
 
 use super::{CliError, CliExitCode, eprint_line};
-use crate::cli::args::{DrillArgs, DrillName};
+use crate::cli::args::{DrillArgs, DrillChoice, DrillCommand, DrillName};
 use crate::host::env::SystemEntropy;
 use crate::server::supervise;
 use cluster::DrillCluster;
 use passquorum_domain::ports::random_uuid;
-use report::DrillReport;
+use passquorum_sites::drill_report::DrillReport;
+use report_file::ReportOutput;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
@@ -38,7 +43,13 @@ use tokio::process::Command;
 /// A drill fails when one of its steps takes longer.
 const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
+pub(super) async fn run(choice: DrillChoice) -> Result<(), CliError> {
+    let args = match choice {
+        DrillChoice { command: Some(DrillCommand::Watch(args)), .. } => return watch::run(args).await,
+        DrillChoice { rehearsal, .. } => {
+            rehearsal.ok_or_else(|| CliError::usage("name a drill; --help lists them"))?
+        }
+    };
     if args.earlier.is_some() && args.drill != DrillName::RollingUpgrade {
         return Err(CliError::usage("--earlier is for rolling-upgrade"));
     }
@@ -52,17 +63,31 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     let dir = choose_dir(args.dir.as_deref())?;
     let new_dirs: Vec<&Path> = dir.ancestors().take_while(|dir| !dir.exists()).collect();
     let result = match prepare_dir(&dir, &args) {
-        Ok(()) => rehearse(&dir, &args, signal).await.map_err(|failure| name_logs(failure, &dir)),
+        Ok(output) => {
+            rehearse(&dir, &args, &output, signal).await.map_err(|failure| name_logs(failure, &dir))
+        }
         Err(failure) => Err(failure),
     };
     if result.is_ok() && args.dir.is_none() {
-        std::fs::remove_dir_all(&dir)?;
+        keep_only_reports(&dir)?;
     }
     for dir in new_dirs {
         // This fails for a folder that holds logs or a report, which is to stay.
         drop(std::fs::remove_dir(dir));
     }
     result
+}
+
+fn keep_only_reports(dir: &Path) -> std::io::Result<()> {
+    for entry in dir.read_dir()? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            std::fs::remove_dir_all(entry.path())?;
+        } else if !report_file::FILE_NAMES.iter().any(|name| entry.file_name() == *name) {
+            std::fs::remove_file(entry.path())?;
+        }
+    }
+    Ok(())
 }
 
 fn name_logs(failure: CliError, dir: &Path) -> CliError {
@@ -72,7 +97,12 @@ fn name_logs(failure: CliError, dir: &Path) -> CliError {
     CliError { message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()), ..failure }
 }
 
-async fn rehearse(dir: &Path, args: &DrillArgs, stop_signal: impl Future) -> Result<(), CliError> {
+async fn rehearse(
+    dir: &Path,
+    args: &DrillArgs,
+    output: &ReportOutput<'_>,
+    stop_signal: impl Future,
+) -> Result<(), CliError> {
     let extra_nodes = u16::from(matches!(args.drill, DrillName::PartitionDmz | DrillName::LoseSite));
     let mut cluster = DrillCluster::plan(dir, args.nodes, extra_nodes)?;
     if !args.json {
@@ -86,9 +116,7 @@ async fn rehearse(dir: &Path, args: &DrillArgs, stop_signal: impl Future) -> Res
     if args.own_mounts {
         full_disk::unmount(dir);
     }
-    let report = result?;
-    report_file::save(&report, &dir.join(report_file::FILE_NAME), args)?;
-    if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
+    output.write(&result?)
 }
 
 /// The error text without its remedy.
@@ -108,7 +136,7 @@ fn choose_dir(requested: Option<&Path>) -> std::io::Result<PathBuf> {
     Ok(std::env::temp_dir().join(format!("passquorum-drill-{}", name.get(..8).unwrap_or(&name))))
 }
 
-fn prepare_dir(dir: &Path, args: &DrillArgs) -> Result<(), CliError> {
+fn prepare_dir<'a>(dir: &Path, args: &'a DrillArgs) -> Result<ReportOutput<'a>, CliError> {
     let remedy = match args.dir {
         Some(_) => "choose another --dir: a new or empty folder that this user can write to",
         None => "set TMPDIR to a folder that this user can write to, or use --dir",
@@ -120,7 +148,7 @@ fn prepare_dir(dir: &Path, args: &DrillArgs) -> Result<(), CliError> {
             dir.display()
         )));
     }
-    report_file::check(dir, remedy, args)
+    ReportOutput::new(dir, remedy, args.report.as_deref(), args.json)
 }
 
 fn is_empty(dir: &Path) -> std::io::Result<bool> {

@@ -109,6 +109,13 @@ pub(super) fn confirm_restore(
     now: Timestamp,
 ) -> Result<(), CliError> {
     if args.test {
+        let losses = state.user_losses(now);
+        if losses.recovery_codes > 0 {
+            eprint_line(&format!(
+                "In this copy only, as after a real restore: {}",
+                describe_codes(state, codes, losses)
+            ));
+        }
         return Ok(());
     }
     print(state, codes, now);

@@ -224,6 +224,7 @@ fn each_command_with_json_is_covered() {
         "connection set",
         "demo",
         "realm drill",
+        "realm drill watch",
         "node set-peers",
         "node resume",
         "realm recover",

@@ -17,6 +17,7 @@ mod credential;
 mod daily_task;
 mod deduplication;
 mod directory_check;
+mod drill;
 mod email;
 mod epoch;
 mod exchange;
@@ -223,6 +224,7 @@ impl<'a> ApplyContext<'a> {
             Action::DailyTask { task, step } => self.apply_task_step(task, step),
             Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
             Action::SealWebhookPath(path) => self.seal_webhook_path(&path),
+            Action::Drill(step) => self.apply_drill_step(step),
             Action::Contact(change) => self.apply_contact_change(change),
             Action::CheckDirectory(connection, result) => self.record_directory_check(connection, result),
             Action::EndSession { session, site, subject, until } => {

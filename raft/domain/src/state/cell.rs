@@ -34,6 +34,7 @@ use crate::state::contact::{ContactObjection, RecordedContact};
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::directory_check::DirectoryCheck;
+use crate::state::drill::DrillWatch;
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::invitation::Invitation;
 use crate::state::known_objects::KnownObject;
@@ -48,11 +49,12 @@ use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::vouching::VoucherRecord;
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
+use crate::types::blob::Blob;
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
     ApiTokenId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId, KeyedHash, NodeId,
-    RequestId, Revision, TicketId, WebhookId,
+    RequestId, Revision, TicketId, WatchId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -167,6 +169,8 @@ pub enum CellKey {
     ContactObjection(KeyedHash),
     Voucher(KeyedHash),
     DirectoryCheck(ConnectionId),
+    DrillWatch(WatchId),
+    DrillReport(u64),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -270,6 +274,8 @@ pub enum StateCell {
     ContactObjection(ContactObjection),
     Voucher(VoucherRecord),
     DirectoryCheck(DirectoryCheck),
+    DrillWatch(DrillWatch),
+    DrillReport(Blob),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

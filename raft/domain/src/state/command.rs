@@ -465,6 +465,7 @@ pub enum Action {
     SealWebhookPath(super::webhook::SealedWebhookPath),
     Contact(super::contact::ContactChange),
     CheckDirectory(ConnectionId, super::directory_check::CheckResult),
+    Drill(super::drill::DrillStep),
 }
 
 impl Action {

@@ -57,6 +57,8 @@ uuid_id! {
     ExchangeId;
     /// A task for many users at once.
     BulkTaskId;
+    /// A drill that watches a failover.
+    WatchId;
     /// A request for a second person's approval.
     ApprovalId;
 }

@@ -23,16 +23,17 @@ macro_rules! cell_kinds {
     };
 }
 
-// No sequence is long enough to push an audit record or a revision out.
+// No sequence is long enough to push an audit record, a revision or a report out.
 cell_kinds! {
     stay: Realm Config Totals Instance Keys Level Statistics OfflineKeys DefaultOwner NamingRoots IdOwner
-        SharedId Placement Backups Cas PasskeyDomains RollbackAcceptedAt Allowance DomainHistorySince Audit Revision;
+        SharedId Placement Backups Cas PasskeyDomains RollbackAcceptedAt Allowance DomainHistorySince Audit Revision
+        DrillReport;
     are_removed: Wrap JoinToken ApiToken Counter Ticket Label Request Replacement Certificate Passcode Mail
         MailCode TurnedOff Task Webhook EndedSession JoinTokenRecord ApiTokenRecord Credential Exchange
         PasswordRecord Controllers RevokedComputer AnsweredChallenge OfflineResponse BulkTask BulkUsers
         Revocation Cookie FailingOpen Streak KnownBrowsers RightAttempts ClaimedStaff HadFactor Objection
         Approval ApproverCooldown Call Trust KnownObject Invitation RetentionHold Absence TypedNames RecoveredCodes
-        UserAllowance RecentEvents Contact ContactObjection Voucher DirectoryCheck;
+        UserAllowance RecentEvents Contact ContactObjection Voucher DirectoryCheck DrillWatch;
 }
 
 proptest! {

@@ -5,6 +5,7 @@ mod page;
 pub(super) mod start;
 
 use super::call;
+use super::drill::{self, DrillAnswer};
 use super::tasks::{
     CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, ManagerTask, PAGE_LANGUAGE_FIELD, RequestedTask,
 };
@@ -126,6 +127,10 @@ impl SelfService for Engine {
         request_log::step(visitor.request_id(), "leave", work)
             .await
             .map_err(|error| error.localize(&self.texts_in(None)))
+    }
+
+    async fn probe(&self, visitor: &Visitor, form: FormData) -> Result<DrillAnswer, AppError> {
+        request_log::step(visitor.request_id(), "probe", Box::pin(drill::probe(&self.0.ports, &form))).await
     }
 }
 

@@ -1,5 +1,6 @@
 //! [`SelfService`] between a DMZ node and a voter: turns calls into peer messages, and back.
 
+use super::drill::DrillAnswer;
 use super::tasks::RequestedTask;
 use super::{
     CurrentStep, ObjectionOutcome, SearchOutcome, SearchResponse, SelfService, SelfServiceRequest,
@@ -101,6 +102,13 @@ impl<T: VoterTransport> SelfService for T {
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         self.send(visitor, SelfServiceRequest::End { run }).await.map(drop)
     }
+
+    async fn probe(&self, visitor: &Visitor, form: FormData) -> Result<DrillAnswer, AppError> {
+        match self.send(visitor, SelfServiceRequest::Probe { form }).await? {
+            SelfServiceResponse::Probed(answer) => Ok(answer),
+            _ => Err(unexpected_response()),
+        }
+    }
 }
 
 fn unexpected_response() -> AppError {
@@ -139,6 +147,9 @@ pub async fn dispatch(
             ObjectionOutcome::OnlyAlerted => SelfServiceResponse::OnlyAlerted,
             ObjectionOutcome::ContactSuspended => SelfServiceResponse::ContactSuspended,
         },
+        SelfServiceRequest::Probe { form } => {
+            SelfServiceResponse::Probed(service.probe(visitor, form).await?)
+        }
         SelfServiceRequest::Former | SelfServiceRequest::FormerSubmit => {
             return Err(AppError::new(ErrorCode::BadInput));
         }
@@ -162,6 +173,8 @@ impl SelfServiceRequest {
     pub fn fails_without_effect(&self) -> bool {
         match self {
             Self::Begin { form, .. } | Self::BeginCustom { form, .. } => form.text(CODE_FIELD).is_none(),
+            // It fares as the start of a reset does.
+            Self::Probe { .. } => true,
             _ => self.is_idempotent(),
         }
     }

@@ -162,7 +162,7 @@ impl World {
         self.first_port + node as u16 - 1
     }
 
-    pub(super) fn account(&self, user: &str) -> &Account {
+    pub(crate) fn account(&self, user: &str) -> &Account {
         self.cluster.demo_line().unwrap().accounts.iter().find(|account| account.user == user).unwrap()
     }
 

@@ -24,6 +24,8 @@ pub(super) async fn check_that_none_applies_yet(site: &Site, new: u64, old: u64)
     for arguments in [
         vec!["user", "import-contacts", contacts.to_str().unwrap()],
         words("token create --api --name hr --scope contacts"),
+        words("token create --api --name tickets --scope unlock"),
+        words("realm drill watch --for 1s"),
         words("realm task run statistics --accept-losses"),
         vec!["config", "set", &vouching, "true"],
     ] {

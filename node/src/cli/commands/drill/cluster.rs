@@ -1,10 +1,10 @@
 //! The temporary cluster of a drill, and the steps that drills take on it. What an operator would do is done with the
 //! program's own commands.
 
-use super::journal::DrillJournal;
-use super::load::{LoadGenerator, LoadSettings, LoadTarget, LoadWrite, SharedBalancer, send_with_retry};
+use super::journal::{DrillJournal, DrillSubject};
+use super::load::{Attempt, LoadGenerator, LoadSettings, LoadTarget, SharedBalancer, send_with_retry};
+use super::node_log::NodeLog;
 use super::ports::PortReservation;
-use super::report::DrillReport;
 use super::{STEP_TIMEOUT, run_cli_for_node, run_program};
 use crate::cli::args::DrillName;
 use crate::cli::client::LocalClient;
@@ -17,7 +17,9 @@ use crate::host::env::SystemEntropy;
 use crate::host::secret_file;
 use crate::keys::sealed_file::generate_passphrase;
 use crate::telemetry::health::NodeStatus;
+use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::ports::ClusterStatus;
+use passquorum_sites::drill_report::DrillReport;
 use secrecy::ExposeSecret as _;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -52,7 +54,11 @@ impl DrillCluster {
         let ports = PortReservation::acquire(nodes)?;
         let fleet = NodeFleet::plan(dir, nodes, ports.base_port)?;
         let token = String::new();
-        let journal = DrillJournal::new();
+        let mut journal = DrillJournal::default();
+        journal.nodes = NodeLog::of_fleet(fleet.nodes());
+        journal.add_untested(
+            "your realm, directory, network and load balancer: the drill ran on a cluster of its own",
+        );
         Ok(Self {
             dir: dir.to_owned(),
             fleet,
@@ -287,7 +293,7 @@ impl DrillCluster {
         let results = load.stop().await;
         let client = LocalClient::new(self.fleet.first().config.data.clone());
         let mut lost = BTreeSet::new();
-        for LoadWrite { key, ended_at, .. } in
+        for Attempt { key, ended_at, .. } in
             results.outcomes.iter().filter(|outcome| outcome.is_acknowledged())
         {
             if !send_with_retry(&client, http::Method::GET, &results.settings.path(*key)).await? {
@@ -307,8 +313,14 @@ impl DrillCluster {
         if self.forbids_failures && failed > 0 {
             self.journal.add_violation(format!("{failed} requests failed, and none was allowed to"));
         }
-        let journal = std::mem::replace(&mut self.journal, DrillJournal::new());
-        Ok(journal.into_report(drill, false, self.voter_count(), results, lost.len()))
+        let (realm, voters) = ("a temporary cluster".to_owned(), self.voter_count());
+        let subject = DrillSubject { realm, is_live: false, voters, zone: ClockZone::UTC };
+        Ok(std::mem::take(&mut self.journal).into_load_report(
+            drill.as_str(),
+            subject,
+            results,
+            Some(lost.len()),
+        ))
     }
 
     pub(super) async fn stop(mut self) {

@@ -1,10 +1,12 @@
 //! Decides when a drill may run on a real realm, and when it must be stopped.
 
+use super::journal::DrillSubject;
 use super::load::LoadGenerator;
 use crate::cli::args::DrillName;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{LAG_THRESHOLD, Severity, findings};
 use passquorum_domain::types::ids::NodeId;
@@ -20,6 +22,7 @@ const VOTER_TIMEOUT: Duration = Duration::from_secs(8);
 /// A real realm, as one of its voters sees it.
 pub(super) struct LiveRealm {
     pub(super) name: String,
+    pub(super) zone: ClockZone,
     pub(super) status: ClusterStatus,
     pub(super) nodes: Vec<NodeResponse>,
     keys: KeysResponse,
@@ -29,6 +32,7 @@ impl LiveRealm {
     pub(super) async fn fetch(client: &LocalClient) -> Result<Self, CliError> {
         let config: RealmConfig = client.get("/api/v1/config").await?;
         Ok(Self {
+            zone: config.general.daily_tasks.zone(),
             name: config.general.organisation,
             status: client.get("/api/v1/status").await?,
             nodes: client.get("/api/v1/nodes").await?,
@@ -36,8 +40,17 @@ impl LiveRealm {
         })
     }
 
-    pub(super) fn voter_count(&self) -> u64 {
-        voters(&self.status).count() as u64
+    pub(super) fn subject(&self) -> DrillSubject {
+        DrillSubject {
+            realm: self.name.clone(),
+            is_live: true,
+            voters: voters(&self.status).count() as u64,
+            zone: self.zone,
+        }
+    }
+
+    pub(super) fn dmz_nodes(&self) -> impl Iterator<Item = &NodeResponse> {
+        self.nodes.iter().filter(|node| node.removed_at.is_none() && !node.role.holds_keys())
     }
 
     /// All reasons against a drill now.

@@ -9,7 +9,9 @@ use super::conditions::{LiveRealm, unreachable_voter, wait_for_abort};
 use super::journal::DrillJournal;
 use super::load::{LoadGenerator, LoadResults, LoadSettings, LoadTarget, send_with_retry};
 use super::lock::DrillLock;
-use super::{STEP_TIMEOUT, drill_error, first_line, report_file, restore_check, rotation};
+use super::node_log::NodeLog;
+use super::report_file::ReportOutput;
+use super::{STEP_TIMEOUT, first_line, realm_record, restore_check, rotation};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::poll_until;
@@ -71,11 +73,22 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     if !args.yes {
         confirm::require_name("the realm's name", &realm.name, "--yes")?;
     }
-    prepare_report(&data, &args)?;
+    let output = ReportOutput::of_node(&data, args.report.as_deref(), args.json)?;
     let lock = DrillLock::acquire(&client, drill, realm.status.node).await?;
-    let mut journal = DrillJournal::new();
-    let start_event = json!({ "event": "begun", "drill": drill.as_str() });
-    let in_audit = record_audit(&client, &start_event, &mut journal).await;
+    let mut journal = DrillJournal::default();
+    journal.nodes = NodeLog::of_realm(&client, &realm.status);
+    journal.add_untested(
+        "resets, the directory and the load balancer: the load only writes labels, through this node",
+    );
+    journal.add_untested(match drill {
+DrillName::KillLeader => "the crash of a leader",
+DrillName::RotateKeys => "the renewal of the other nodes' certificates",
+_ => "your backup files and their key, and the start of a restored node: the drill took a backup of its own",
+});
+    let start_event = json!({ "event": "begun", "drill": drill.as_str() }).to_string();
+    if let Err(error) = client.send(Method::POST, "/api/v1/drills", &[], start_event.into_bytes()).await {
+        journal.add_remark(format!("not in the audit log: {}", first_line(&error)));
+    }
     let load = LoadGenerator::start(vec![LoadTarget::Node(client.clone())], load_settings());
     let result = tokio::select! {
         result = run_drill(drill, &client, &data, &load, &mut journal) => result,
@@ -91,10 +104,6 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     }
     let results = load.stop().await;
     let lost = verify_and_clean_up(&client, &results, &mut journal).await;
-    let end_event = json!({ "event": "ended", "drill": drill.as_str(), "ok": journal.is_clean() });
-    if in_audit {
-        record_audit(&client, &end_event, &mut journal).await;
-    }
     if lock.release().await.is_err() {
         journal
             .add_remark("the label of this drill is still in the realm; it blocks other drills for an hour");
@@ -104,31 +113,10 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     {
         journal.add_remark(format!("node {voter} did not answer the last check"));
     }
-    let report = journal.into_report(drill, true, realm.voter_count(), results, lost);
-    report_file::save(&report, &data.drills_dir().join(report.file_name()), &args)?;
-    if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
-}
-
-fn prepare_report(data: &DataDir, args: &DrillArgs) -> Result<(), CliError> {
-    let dir = data.drills_dir();
-    let remedy = format!(
-        "nothing was changed. Make {} a folder that the node's user owns and can write to",
-        dir.display()
-    );
-    report_file::create_drills_dir(data).map_err(|error| drill_error(format!("{error}; {remedy}")))?;
-    report_file::check(&dir, &remedy, args)
-}
-
-/// Adds a record to the audit and returns whether that worked.
-async fn record_audit(client: &LocalClient, event: &Value, journal: &mut DrillJournal) -> bool {
-    let body = event.to_string().into_bytes();
-    match client.send(Method::POST, "/api/v1/drills", &[], body).await {
-        Ok(_) => true,
-        Err(error) => {
-            journal.add_remark(format!("not in the audit log: {}", first_line(&error)));
-            false
-        }
-    }
+    let report = journal.into_load_report(drill.as_str(), realm.subject(), results, lost);
+    let result = output.write(&report);
+    realm_record::send_report(&client, &report, None).await;
+    result
 }
 
 fn description(drill: DrillName) -> &'static str {
@@ -228,12 +216,12 @@ async fn roll_back(
 }
 
 /// Checks that every acknowledged write is still there, then deletes the labels of the drill. Returns how many writes
-/// are lost.
+/// are lost, if that is known.
 async fn verify_and_clean_up(
     client: &LocalClient,
     results: &LoadResults,
     journal: &mut DrillJournal,
-) -> usize {
+) -> Option<usize> {
     let mut lost = 0_usize;
     for outcome in results.outcomes.iter().filter(|outcome| outcome.is_acknowledged()) {
         match send_with_retry(client, Method::GET, &results.settings.path(outcome.key)).await {
@@ -242,7 +230,7 @@ async fn verify_and_clean_up(
             Err(error) => {
                 journal.add_violation(format!("the written labels could not be checked: {}", error.message));
                 journal.add_remark(format!("labels {}* are still in the realm", results.settings.prefix));
-                return lost;
+                return None;
             }
         }
     }
@@ -255,8 +243,8 @@ async fn verify_and_clean_up(
                 "labels {}* are still in the realm: {}",
                 results.settings.prefix, error.message
             ));
-            return lost;
+            break;
         }
     }
-    lost
+    Some(lost)
 }

@@ -74,7 +74,8 @@ impl LoadSettings {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct LoadWrite {
+pub(super) struct Attempt {
+    /// The number of its write.
     pub(super) key: u64,
     pub(super) started_at: Instant,
     pub(super) ended_at: Instant,
@@ -82,7 +83,7 @@ pub(super) struct LoadWrite {
     pub(super) failure: Option<String>,
 }
 
-impl LoadWrite {
+impl Attempt {
     pub(super) fn is_acknowledged(&self) -> bool {
         self.failure.is_none()
     }
@@ -109,7 +110,7 @@ pub(super) async fn send_with_retry(
 pub(super) struct LoadGenerator {
     pub(super) settings: LoadSettings,
     started_at: Instant,
-    outcomes: Arc<Mutex<Vec<LoadWrite>>>,
+    outcomes: Arc<Mutex<Vec<Attempt>>>,
     /// The first number that no writer has taken.
     next_key: Arc<AtomicU64>,
     writers: JoinSet<()>,
@@ -119,7 +120,7 @@ pub(super) struct LoadResults {
     pub(super) settings: LoadSettings,
     pub(super) started_at: Instant,
     /// In the order in which they ended.
-    pub(super) outcomes: Vec<LoadWrite>,
+    pub(super) outcomes: Vec<Attempt>,
     /// Writes below this number have started. Some may have been interrupted, and have no outcome.
     pub(super) key_count: u64,
 }
@@ -149,7 +150,7 @@ impl LoadGenerator {
                     if failure.is_some() {
                         destination = rotation.next();
                     }
-                    lock(&outcomes).push(LoadWrite { key, started_at, ended_at: Instant::now(), failure });
+                    lock(&outcomes).push(Attempt { key, started_at, ended_at: Instant::now(), failure });
                 }
             });
         }
@@ -210,6 +211,6 @@ impl LoadGenerator {
     }
 }
 
-fn lock(outcomes: &Mutex<Vec<LoadWrite>>) -> MutexGuard<'_, Vec<LoadWrite>> {
+fn lock(outcomes: &Mutex<Vec<Attempt>>) -> MutexGuard<'_, Vec<Attempt>> {
     outcomes.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,6 +1,7 @@
 //! Which actions leave an audit record.
 
 use super::Action;
+use crate::state::drill::DrillStep;
 
 impl Action {
     /// Whether it leaves a record in the audit, also when it is refused. A command that advances a webhook
@@ -18,6 +19,7 @@ impl Action {
                 | Self::RememberClaimedStaff { .. }
                 | Self::MarkHadFactor(_)
                 | Self::RecordAllowances(_)
+                | Self::Drill(DrillStep::Write { .. } | DrillStep::CloseWatch(_))
         )
     }
 }

@@ -75,6 +75,7 @@ impl Action {
                                 ..
                             }
                     )
+                    | Self::Drill(_)
                     | Self::Call(..)
                     | Self::Approval(_)
                     | Self::Trust(..)

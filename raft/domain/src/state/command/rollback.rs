@@ -2,6 +2,7 @@
 
 use super::Action;
 use crate::state::contact::ContactChange;
+use crate::state::drill::DrillStep;
 
 impl Action {
     /// Whether its loss could bring something back, such as a used code or a removed method. That is assumed of every action that
@@ -45,7 +46,8 @@ impl Action {
                 | Self::CertifyNode { .. }
                 | Self::Backup(_)
                 // What takes no right away.
-                | Self::PutLabel { .. }
+                | Self::Drill(DrillStep::Write { .. })
+| Self::PutLabel { .. }
                 | Self::RemoveLabel { .. }
                 | Self::CreateJoinToken(_)
                 | Self::CreateApiToken(_)

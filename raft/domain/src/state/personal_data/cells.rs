@@ -94,6 +94,8 @@ impl RealmState {
             passkey_domains: _,
             controllers: _,
             directory_checks: _,
+            drill_watches: _,
+            drill_reports: _,
             failing_open: _,
             naming_roots: _,
             default_owner: _,

@@ -27,6 +27,7 @@ use passquorum_domain::state::contact::{ContactChange, ContactNotice, RecordedCo
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::directory_check::CheckResult;
+use passquorum_domain::state::drill::DrillStep;
 use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
@@ -38,6 +39,7 @@ use passquorum_domain::state::webhook::{SealedWebhookPath, WebhookError, Webhook
 use passquorum_domain::types::contact_kind::ContactKind;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::WatchId;
 use passquorum_domain::types::ids::{
     ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId,
     KeyedHash, PolicyId, RequestId, Revision, TicketId, WebhookId,
@@ -150,6 +152,17 @@ impl Draw<'_> {
                 connection: self.connection(),
                 status: self.maybe(JsonDocument(DomainStatus::unknown(self.group()))),
             },
+            4 * Drill(one_of!(self, DrillStep:
+                BeginWatch { id: self.id(WatchId), entrances: self.pick(&[0, 2]) },
+                Write { id: self.id(WatchId), number: self.pick(&[0, 1, 9, u32::MAX]) },
+                CloseWatch(self.id(WatchId)),
+                End {
+                    drill: "watch".to_owned().try_into().unwrap(),
+                    ok: self.flag(),
+                    report: self.sealed().0,
+                    watch: self.maybe(self.id(WatchId)),
+                },
+            )),
             3 * CheckDirectory(self.connection(), one_of!(self, CheckResult:
                 OperatorReach([(self.id(PolicyId), self.number().into())].into()),
                 CheckedUntil(self.at),
