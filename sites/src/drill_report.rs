@@ -174,7 +174,7 @@ impl DrillReport {
 }
 
 #[derive(Template)]
-#[template(path = "drill_report.html")]
+#[template(path = "admin/drill_report.html")]
 pub(crate) struct DrillPage<'a> {
     pub(crate) report: &'a DrillReport,
     /// A site allows no style inside a page.
