@@ -78,6 +78,8 @@ pub struct SiteSettings {
     pub trusted_proxies: Vec<IpNetwork>,
     /// Whether `site.certificate` is set.
     pub has_site_certificate: bool,
+    /// Where the node itself listens for browsers.
+    pub site_port: u16,
     /// How many requests of one source are answered at the same time. All clients behind an untrusted proxy are one source.
     pub requests_per_source: usize,
     /// Where answers are hashed.
@@ -136,6 +138,7 @@ impl SiteSettings {
             locales: Locales::built_in(),
             trusted_proxies: Vec::new(),
             has_site_certificate: false,
+            site_port: 8443,
             requests_per_source: 512,
             hashing: HashingMode::threads(),
             answer_cost: HashCost::STANDARD,

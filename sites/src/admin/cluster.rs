@@ -243,7 +243,7 @@ pub(super) async fn show_cluster(
         menu_path: PAGE_PATH,
         notice,
         expiries: if may_view_realm(&context) { list_expiries(&context) } else { BTreeSet::new() },
-        joining: JoinAddresses::find(&context.app.ports.consensus.status())
+        joining: JoinAddresses::find(&context.app.ports.consensus.status(), context.app.settings.site_port)
             .filter(|_| may_view_realm(&context)),
         drills: context
             .rights

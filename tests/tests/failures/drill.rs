@@ -183,7 +183,11 @@ impl Watch {
 }
 
 fn reported(report: &Value, url: &str) -> Vec<Period> {
-    let entrance = report["entrances"].as_array().unwrap().iter().find(|entrance| entrance["name"] == url);
+    let entrance = report["entrances"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|entrance| entrance["name"].as_str().unwrap().split(' ').next() == Some(url));
     let time = |offset: &Value| (report["at_ms"].as_f64().unwrap() + offset.as_f64().unwrap()) / 1000.0;
     let interruptions = entrance.unwrap()["interruptions"].as_array().unwrap().iter();
     interruptions.map(|period| (time(&period["from_ms"]), time(&period["until_ms"]))).collect()
@@ -288,8 +292,8 @@ pub(crate) async fn watch_failovers(dir: PathBuf) {
     assert!(unmatched.is_empty(), "{unmatched:#?}");
     let events = report["timeline"].to_string();
     for event in [
-        "node-1 does not answer".to_owned(),
-        format!("node-{follower} does not answer"),
+        "(node 1) is found not to answer".to_owned(),
+        format!("(node {follower}) is found not to answer"),
         "is the leader".to_owned(),
     ] {
         assert!(events.contains(&event), "{event}: {events}");

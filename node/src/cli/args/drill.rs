@@ -2,7 +2,7 @@
 
 use super::OutputArgs;
 use clap::{Args, Subcommand, ValueEnum};
-use passquorum_domain::types::address::HostPort;
+
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
 
@@ -32,8 +32,11 @@ pub struct WatchArgs {
     #[arg(long = "for", value_name = "SPAN")]
     pub duration: Option<Span>,
     /// The DMZ's load balancer, if the DMZ's URL leads to the internal nodes from this host.
-    #[arg(long, value_name = "HOST[:PORT]", value_parser = parse_https_address)]
-    pub dmz: Option<HostPort>,
+    #[arg(long, value_name = "HOST[:PORT]")]
+    pub dmz: Option<String>,
+    /// What you will do, for the report's reader. May be repeated.
+    #[arg(long, value_name = "TEXT")]
+    pub note: Vec<String>,
     /// Also write the report to this file: the page if its name ends in .html, and otherwise JSON.
     #[arg(long, value_name = "FILE")]
     pub report: Option<PathBuf>,
@@ -116,12 +119,6 @@ impl DrillName {
             Self::RotateCa => "rotate-ca",
         }
     }
-}
-
-fn parse_https_address(text: &str) -> Result<HostPort, &'static str> {
-    text.parse()
-        .or_else(|_| format!("{text}:443").parse())
-        .map_err(|_| "use a name or address, such as 10.9.0.10 or lb.corp.example:443")
 }
 
 fn parse_node_count(text: &str) -> Result<u16, String> {

@@ -188,7 +188,7 @@ fn print_join_hint(output: &OutputArgs, role: Option<NodeRole>) {
     {
         eprint_line(&join_hint(node));
         if role == Some(NodeRole::DmzLearner) {
-            eprint_line("From the DMZ, --server needs a tunnel to this node; see docs/nodes.md.");
+            eprint_line("From the DMZ, --server needs a tunnel to this node; see step 8 of docs/install.md.");
         }
     }
 }

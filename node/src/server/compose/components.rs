@@ -149,6 +149,8 @@ impl NodeComponents<'_> {
         settings.trusted_proxies = self.config.trusted_proxies.clone();
         settings.requests_per_source = self.config.site_connections.per_source;
         settings.has_site_certificate = self.config.site_certificate.is_some();
+        let port = self.config.site_address.as_str().rsplit(':').next().and_then(|port| port.parse().ok());
+        settings.site_port = port.unwrap_or(settings.site_port);
         settings.manual = self.env.manual;
         settings
     }

@@ -100,7 +100,7 @@ pub fn effective_level(rules: &[LogRule], node: NodeId, component: LogComponent)
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "use [NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug; components are node, raft, openraft, \
+    "use [NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug for node number 3; components are node, raft, openraft, \
      storage, directory and sites, levels error, warn, info, debug and trace"
 )]
 pub struct ParseLogRuleError;

@@ -33,12 +33,16 @@ pub fn find_undecryptable(ports: &Ports, change: &ConfigChange) -> Vec<ConfigPro
     let webhooks = general.into_iter().flat_map(|general| general.webhooks.iter().enumerate());
     let secrets = webhooks.flat_map(|(index, webhook)| {
         let can_open = |context: &[u8], sealed| ports.vault.open(KeyPurpose::Webhook, context, sealed).is_ok();
-        webhook.sealed_values().filter(move |(_, context, sealed)| !can_open(context, sealed)).map(move |(name, ..)| ConfigProblem {
+        webhook.sealed_values().filter(move |(_, context, sealed)| !can_open(context, sealed)).map(move |(name, _, sealed)| ConfigProblem {
             field: format!("general.webhooks[{index}].{name}"),
-            message: format!(
+            message: if sealed.0.as_bytes().is_empty() {
+                format!("the webhook {} needs a {name}, which no patch or tree can hold; add the webhook on the Admin site, or by PUT /api/v1/webhooks/{}", webhook.name, webhook.id)
+            } else {
+                format!(
                 "the {name} of the webhook {} was not encrypted by this realm for it at this host, or its key is gone; enter it again on the Admin site or by PUT /api/v1/webhooks/{}",
                 webhook.name, webhook.id
-            ),
+                )
+            },
         })
     });
     let service_problems = general.into_iter().flat_map(|general| general.service_secrets());

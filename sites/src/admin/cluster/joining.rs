@@ -12,19 +12,15 @@ pub(super) struct JoinAddresses {
 }
 
 impl JoinAddresses {
-    /// A voter behind a load balancer has not told the realm its port, so that of its URL or the usual one stands in.
-    pub(super) fn find(status: &ClusterStatus) -> Option<Self> {
+    /// A node knows only its own port, so it offers itself if it votes.
+    pub(super) fn find(status: &ClusterStatus, own_port: u16) -> Option<Self> {
         let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter);
-        let voter = voters.min_by_key(|member| !member.leader)?;
+        let voter = voters.min_by_key(|member| member.id != status.node)?;
         let (host, _) = voter.cluster_address.rsplit_once(':')?;
         let url: SiteUrl = voter.site_url.parse().ok()?;
-        let (server, site_url) = if url.host().eq_ignore_ascii_case(host.trim_matches(['[', ']'])) {
-            (url.authority(), "https://HOST:8443".to_owned())
-        } else {
-            let authority = url.authority();
-            let port = authority.rsplit(':').next().filter(|port| *port != "443").unwrap_or("8443");
-            (format!("{host}:{port}"), url.to_string())
-        };
+        let server = format!("{host}:{own_port}");
+        let is_own_url = url.authority().eq_ignore_ascii_case(&server);
+        let site_url = if is_own_url { "https://HOST:8443".to_owned() } else { url.to_string() };
         Some(Self { voter: voter.name.clone(), server, site_url })
     }
 }

@@ -130,7 +130,9 @@ impl DrillJournal {
 /// Such as `jo on n1`. Behind `sudo` it is the person, not the node's user.
 fn operator() -> String {
     let user = ["SUDO_USER", "LOGNAME", "USER"].into_iter().find_map(|name| std::env::var(name).ok());
-    let user = user.unwrap_or_else(|| format!("user {}", rustix::process::getuid().as_raw()));
+    let id = rustix::process::getuid();
+    let user = user
+        .unwrap_or_else(|| if id.is_root() { "root".to_owned() } else { format!("user {}", id.as_raw()) });
     format!("{user} on {}", rustix::system::uname().nodename().to_string_lossy())
 }
 

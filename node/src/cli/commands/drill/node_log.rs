@@ -4,6 +4,7 @@ use super::interruptions::to_millis;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::DemoNode;
 use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::drill_report::{NodeHistory, NodePeriod};
 use passquorum_sites_engine::self_service::drill::NodeState;
@@ -31,7 +32,11 @@ pub(super) struct NodeLog {
 impl NodeLog {
     /// Asks one node about all.
     pub(super) fn of_realm(client: &LocalClient, status: &ClusterStatus) -> Self {
-        let names = status.members.iter().map(|member| (member.id, member.name.clone())).collect();
+        let names = status.members.iter().map(|member| {
+            let kind = if member.joined_as == Some(NodeRole::DmzLearner) { "DMZ node" } else { "node" };
+            (member.id, format!("{} ({kind} {})", member.name, member.id))
+        });
+        let names = names.collect();
         let mut log = Self { names, ..Self::default() };
         log.poll(client.clone(), "/api/v1/status", |status| {
             status.as_ref().map(NodeState::of_members).unwrap_or_default()

@@ -27,6 +27,11 @@ impl<'a> ReportOutput<'a> {
         copy: Option<&'a Path>,
         as_json: bool,
     ) -> Result<Self, CliError> {
+        if copy.is_some_and(|file| has_extension(file, "pdf")) {
+            return Err(CliError::usage(
+                "--report: name a file that ends in .html, and print it to PDF in a browser",
+            ));
+        }
         NewSecretFile::create(&dir.join(FILE_NAMES[0]))
             .map_err(|error| drill_error(format!("{error}; {remedy}")))?;
         copy.map(NewSecretFile::create).transpose().map_err(|error| {
@@ -56,7 +61,7 @@ impl<'a> ReportOutput<'a> {
             if report.live { format!("{time}-{}.json", report.drill) } else { FILE_NAMES[0].to_owned() };
         let (file, page) = (self.dir.join(&name), self.dir.join(name).with_extension("html"));
         let save = |file: &Path| {
-            let is_page = file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("html"));
+            let is_page = has_extension(file, "html");
             secret_file::write(file, if is_page { &html } else { &json }.as_bytes()).map(|()| file.to_owned())
         };
         let results: Vec<_> = [&*file, &page].into_iter().chain(self.copy).map(save).collect();
@@ -73,6 +78,10 @@ impl<'a> ReportOutput<'a> {
         print_note(self.as_json, &format!("\nThe report is in {}, and beside it as JSON.", page.display()))?;
         report.ok.ok_or_else(|| drill_error("the drill failed".to_owned()))
     }
+}
+
+fn has_extension(file: &Path, extension: &str) -> bool {
+    file.extension().is_some_and(|own| own.eq_ignore_ascii_case(extension))
 }
 
 /// Root gives the folder to the node's user, who runs later drills.

@@ -21,11 +21,11 @@ use futures::future::join_all;
 use futures::stream::{FuturesUnordered, StreamExt as _};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::drill::DrillWatch;
-use passquorum_domain::types::address::SiteUrl;
+use passquorum_domain::types::address::{HostPort, SiteUrl};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::{WatchEntrance, WatchResponse};
-use passquorum_sites::drill_report::{DrillEvent, NodeHistory};
+use passquorum_sites::drill_report::{DrillEvent, DrillReport, NodeHistory, NodePeriod};
 use passquorum_sites_engine::self_service::drill::{DrillAnswer, NodeState};
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -51,6 +51,7 @@ pub(super) async fn run(args: WatchArgs) -> Result<(), CliError> {
     if !(1000..=DrillWatch::MAX_DURATION.0).contains(&limit.0) {
         return Err(CliError::usage("--for: use one second to four hours, such as 10m"));
     }
+    args.dmz.as_ref().map(|host| dmz_address(host, "443")).transpose()?;
     let (dir, as_json) = (&args.output.local.dir, args.output.json);
     let client = LocalClient::new(data_dir(dir)?);
     let realm = LiveRealm::fetch(&client).await?;
@@ -72,6 +73,7 @@ pub(super) async fn run(args: WatchArgs) -> Result<(), CliError> {
         Watch { journal: DrillJournal::default(), realm, series: Vec::new(), serving_nodes: [].into() };
     watch.journal.nodes = NodeLog::of_realm(&client, &watch.realm.status);
     watch.journal.add_untested("the change of a password, users' methods and emails: no account was changed");
+    args.note.iter().for_each(|note| watch.journal.add_remark(format!("The operator's note: {note}")));
     let entrances = watch.keep_reachable(choose_entrances(&entrances, &args)?, args.dmz.is_some()).await;
     let start = Instant::now();
     let lost = if entrances.is_empty() {
@@ -90,8 +92,7 @@ pub(super) async fn run(args: WatchArgs) -> Result<(), CliError> {
     };
 
     let mut report = watch.journal.into_report("watch", watch.realm.subject(), start, &watch.series, lost);
-    report.timeline = report.members.iter().flat_map(node_events).collect();
-    report.timeline.sort_by_key(|event| event.at_ms);
+    describe_nodes(&mut report);
     let result = output.write(&report);
     realm_record::send_report(&client, &report, Some(id)).await;
     result
@@ -103,13 +104,24 @@ fn choose_entrances(offered: &[WatchEntrance], args: &WatchArgs) -> Result<Vec<E
     for WatchEntrance { url: name, dmz, pass } in offered {
         let url: SiteUrl = name.parse()?;
         let (name, address) = match args.dmz.as_ref().filter(|_| *dmz) {
-            Some(address) => (format!("{name} at {address}"), address.to_string()),
+            Some(host) => {
+                let address = dmz_address(host, url.authority().rsplit(':').next().unwrap_or_default())?;
+                (format!("{name} (DMZ, at {address})"), address.to_string())
+            }
             None if *dmz && offered.iter().any(|other| !other.dmz && other.url == *name) => continue,
+            None if *dmz => (format!("{name} (DMZ)"), url.authority()),
             None => (name.clone(), url.authority()),
         };
         entrances.push(Entrance { name, url, address, pass: pass.clone() });
     }
     Ok(entrances)
+}
+
+fn dmz_address(host: &str, default_port: &str) -> Result<HostPort, CliError> {
+    let address = host.parse().or_else(|_| format!("{host}:{default_port}").parse());
+    address.map_err(|_| {
+        CliError::usage("--dmz: use a name or an address, such as 10.9.0.10 or lb.corp.example:443")
+    })
 }
 
 impl Watch {
@@ -231,13 +243,27 @@ impl Watch {
     }
 }
 
+/// Adds what a reader would otherwise have to find in the picture.
+fn describe_nodes(report: &mut DrillReport) {
+    report.timeline = report.members.iter().flat_map(node_events).collect();
+    report.timeline.sort_by_key(|event| event.at_ms);
+    let is_silent = |period: &NodePeriod| period.state == NodeState::Silent;
+    let down = report.members.iter().filter(|node| node.periods.last().is_some_and(is_silent));
+    report.remarks.extend(down.map(|node| format!("{} still did not answer at the end.", node.name)));
+    if report.rto_ms == 0 && !report.members.iter().flat_map(|node| &node.periods).any(is_silent) {
+        report
+            .not_tested
+            .insert(0, "a failover: every node and every address answered throughout".to_owned());
+    }
+}
+
 fn node_events(node: &NodeHistory) -> Vec<DrillEvent> {
     let mut before = NodeState::Running;
     let events = node.periods.iter().filter_map(|period| {
         let news = match (std::mem::replace(&mut before, period.state), period.state) {
             (before, now) if before == now => return None,
             (_, NodeState::Leader) => "is the leader",
-            (_, NodeState::Silent) => "does not answer",
+            (_, NodeState::Silent) => "is found not to answer",
             (NodeState::Silent, NodeState::Running) => "answers again",
             (_, NodeState::Running) => return None,
         };
