@@ -53,11 +53,11 @@ class Step(NamedTuple):
 
 
 STEPS = [
-    Step("name", is_on_grid=True, reads_on_grid=2),
+    Step("name", is_on_grid=True, reads_on_grid=1),
     Step("questions page", reads=1, is_on_grid=True),
-    Step("answers", commits=3, reads=1, is_on_grid=True),
-    Step("password page", reads=1),
-    Step("password", commits=3, reads=1),
+    Step("answers", commits=2, is_on_grid=True),
+    Step("password page"),
+    Step("password", commits=2),
     Step("last page"),
 ]
 

@@ -19,7 +19,7 @@ pub enum InjectedBug {
 }
 
 impl InjectedBug {
-    pub const ALL: [(&'static str, Self); 43] = [
+    pub const ALL: [(&'static str, Self); 45] = [
         ("ack-before-flush", Self::Storage(storage::StorageBug::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::StorageBug::SkipVoteFlush)),
@@ -63,6 +63,8 @@ impl InjectedBug {
         ("compare-only-index", Self::Raft(raft::RaftBug::CompareOnlyIndex)),
         ("prove-before-comparison", Self::Raft(raft::RaftBug::ProveBeforeComparison)),
         ("drop-ca-early", Self::Domain(domain::PlantedBug::DropCaEarly)),
+        ("ignore-premise", Self::Domain(domain::PlantedBug::IgnorePremise)),
+        ("go-on-after-refusal", Self::Domain(domain::PlantedBug::GoOnAfterRefusal)),
     ];
 
     /// Finds a bug by its name.

@@ -64,7 +64,8 @@ async fn set_up(stage: &SimContext, rng: &mut SmallRng) -> Option<()> {
 async fn try_users(stage: &SimContext) {
     let mut rng = stage.generator();
     while stage.act() == SimPhase::Faults {
-        let trial = safeguards_hold::of_new_user(&mut rng, time::NodeClock::default().now());
+        let trial =
+            safeguards_hold::of_new_user(&mut rng, time::NodeClock::default().now(), stage.plan.level);
         carry_out(stage, &mut rng, trial).await;
     }
 }

@@ -31,7 +31,7 @@ use crate::realm::test_copy;
 use crate::server::local_storage;
 use crate::server::systemd::{self, ProgressProbe};
 use crate::telemetry::health::HealthChecker;
-use crate::telemetry::instrumented::InstrumentedConsensus;
+use crate::telemetry::instrumented::consensus::InstrumentedConsensus;
 use crate::telemetry::log::LogControl;
 use crate::telemetry::metrics::Metrics;
 use crate::telemetry::{audit_log, request_count};

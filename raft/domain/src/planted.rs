@@ -44,6 +44,10 @@ pub enum PlantedBug {
     AssumeOutsideFactors,
     /// The old CA is dropped while one node still needs it.
     DropCaEarly,
+    /// A sequence is applied although its premise no longer holds.
+    IgnorePremise,
+    /// A sequence goes on after a step that was refused.
+    GoOnAfterRefusal,
 }
 
 #[cfg(feature = "planted")]

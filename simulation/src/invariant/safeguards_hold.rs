@@ -10,10 +10,14 @@ use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark
 use passquorum_domain::authentication::session::{CookieId, SessionId, StoredCookie};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, RunKeys, Sequence, SequenceStep};
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::ids::{AttemptId, ConnectionId, ExchangeId, KeyedHash, PolicyId};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{
+    AttemptId, ConnectionId, ExchangeId, KeyedHash, PolicyId, RequestId, TicketId,
+};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use rand::RngExt as _;
@@ -73,15 +77,16 @@ pub fn configured(mut config: RealmConfig) -> RealmConfig {
 }
 
 /// Any trial about a user who has had none.
-pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> SafeguardScenario {
+pub fn of_new_user(rng: &mut SmallRng, now: Timestamp, level: FeatureLevel) -> SafeguardScenario {
     let subject = KeyedHash(rng.random());
     let secret = KeyedHash(rng.random());
     let until = now.plus(RECORD_TTL);
-    match rng.random_range(0..6) {
+    match rng.random_range(0..7) {
         0 | 1 => guesses(rng, subject),
         2 => passcode(rng, subject, secret, until),
         3 => after_proof(subject, secret),
         4 => sessions(rng, subject, until),
+        5 if level.has_safe_defaults() => sequences(rng, subject, now),
         _ => right_attempt(subject),
     }
 }
@@ -183,6 +188,28 @@ fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> Safegua
         shown(move |state| state.is_session_ended(run) && state.stored_cookie(id) == Some(&cookie)),
     ];
     SafeguardScenario { promise: "every node knows stored cookies, revocations and finished runs", steps }
+}
+
+fn sequences(rng: &mut SmallRng, subject: KeyedHash, now: Timestamp) -> SafeguardScenario {
+    let run = SessionId(KeyedHash(rng.random()));
+    let finish = Action::FinishRun { run, until: now.plus(RECORD_TTL) };
+    let keys = RunKeys { subject, sessions: [run; 2], ticket: TicketId(Uuid::nil()), at: now };
+    let mut sequence = |premise, actions: Vec<Action>| {
+        let step = |action| {
+            let request = RequestId::internal(now, Uuid::from_u128(rng.random()));
+            SequenceStep { request, actor: Actor::Anonymous, detail: None, action }
+        };
+        Action::from(Sequence { premise, steps: actions.into_iter().map(step).collect() })
+    };
+    let outdated = sequence(Some(RealmState::default().premise(keys)), vec![finish.clone()]);
+    let steps = vec![
+        ScenarioStep::Send(Box::new(outdated), Result::is_err),
+        accepted(sequence(None, vec![Action::SpendPasscode { subject, secret: subject }, finish.clone()])),
+        shown(move |state| !state.is_session_ended(run)),
+        accepted(sequence(None, vec![Action::RevokeProofs { subject, by: None }, finish])),
+        shown(move |state| state.is_session_ended(run)),
+    ];
+    SafeguardScenario { promise: "a sequence needs its premise, and ends at its first refusal", steps }
 }
 
 fn right_attempt(source: KeyedHash) -> SafeguardScenario {

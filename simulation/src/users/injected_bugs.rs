@@ -1,5 +1,6 @@
 //! Planted bugs in the ports of the sites. They test that the invariants notice them. The code under test stays unchanged.
 
+use super::recording_consensus::split;
 use crate::injected_bug::{InjectedBug, SitesBug};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict};
@@ -8,7 +9,7 @@ use passquorum_domain::ports::{
     ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault, VaultError,
 };
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::command::{Action, Command, Premise};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
@@ -66,6 +67,29 @@ struct BuggyConsensus {
 }
 
 impl BuggyConsensus {
+    /// So that a bug can reach each step.
+    async fn propose_each(
+        &self,
+        command: &Command,
+        premise: Option<&Premise>,
+    ) -> Result<CommandOutcome, ProposeError> {
+        if let Some(premise) = premise {
+            let state = self.read(Consistency::Linearizable).await.map_err(|_| ProposeError::NoQuorum)?;
+            if !premise.holds(&state) {
+                return Ok(Err(Rejection::ConditionFailed { current: None }));
+            }
+        }
+        let mut outcomes = Vec::new();
+        for step in split(command) {
+            let verdict =
+                |effect| if let CommandEffect::Attempt(verdict) = effect { Some(verdict) } else { None };
+            if outcomes.push_mut(self.propose(step).await?.map(verdict)).is_err() {
+                break;
+            }
+        }
+        Ok(Ok(CommandEffect::Sequence(outcomes)))
+    }
+
     fn count_later(&self, command: Command, target: AttemptTarget) -> CommandOutcome {
         if let Some(until) = self.inner.local_state().locked_until(target, command.at) {
             return Err(Rejection::Locked { until });
@@ -83,6 +107,7 @@ impl BuggyConsensus {
 impl Consensus for BuggyConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         match *command.action.bare() {
+            Action::Sequence(ref sequence) => self.propose_each(&command, sequence.0.premise.as_ref()).await,
             Action::CountAttempt { target: target @ AttemptTarget::User(_), .. }
                 if self.plant == SitesBug::CountAfterCheck =>
             {

@@ -9,9 +9,9 @@ use passquorum_domain::authentication::method_attempt::MethodAttempt;
 use passquorum_domain::email::EmailMessage;
 use passquorum_domain::ports::{ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::command::{Action, Command, SequenceStep};
 use passquorum_domain::state::outcome::CommandEffect;
-use passquorum_domain::state::outcome::CommandOutcome;
+use passquorum_domain::state::outcome::{CommandOutcome, step_outcomes};
 use passquorum_domain::types::ids::AttemptId;
 use passquorum_domain::types::ids::{EmailId, NodeId, RequestId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
@@ -56,9 +56,24 @@ fn again(command: &Command) -> Command {
     Command { request: RequestId::internal(command.at, another), ..command.clone() }
 }
 
-#[async_methods]
-impl Consensus for RecordingConsensus {
-    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
+/// The steps of a sequence, or else the command itself.
+pub(super) fn split(command: &Command) -> Vec<Command> {
+    let Action::Sequence(sequence) = &command.action else { return vec![command.clone()] };
+    let steps = sequence.0.steps.iter().cloned();
+    steps
+        .map(|SequenceStep { request, actor, detail, action }| Command {
+            request,
+            at: command.at,
+            actor,
+            detail,
+            action,
+        })
+        .collect()
+}
+
+impl RecordingConsensus {
+    /// Records a command. Returns the fact for its success, and a repetition that must then be refused.
+    fn record(&self, command: &Command) -> (Option<Fact>, Option<(Command, Fact)>) {
         let node = self.inner.node_id();
         let run = RUN.try_with(|run| *run).ok();
         let mut when_done = None;
@@ -120,10 +135,10 @@ impl Consensus for RecordingConsensus {
                 when_done = Some(Fact::CodeStored(new.subject, email.map(|mail| mail.id)));
             }
             Action::SpendMailCode { subject, .. } => {
-                when_taken_again = Some((again(&command), Fact::CodeAcceptedAgain(*subject)));
+                when_taken_again = Some((again(command), Fact::CodeAcceptedAgain(*subject)));
             }
             Action::SpendPasscode { subject, .. } => {
-                when_taken_again = Some((again(&command), Fact::PasscodeAcceptedAgain(*subject)));
+                when_taken_again = Some((again(command), Fact::PasscodeAcceptedAgain(*subject)));
             }
             Action::EndSession { subject: Some(subject), .. } => when_done = Some(Fact::RunEnded(*subject)),
             Action::RememberPasswords { subject, .. } => when_done = Some(Fact::PasswordRecorded(*subject)),
@@ -133,23 +148,42 @@ impl Consensus for RecordingConsensus {
             }
             _ => {}
         }
-        let outcome = self.inner.propose(command).await;
-        match (&outcome, when_done) {
-            (
-                Ok(Ok(CommandEffect::Attempt(AttemptVerdict::Barred { .. }))),
-                Some(Fact::AttemptCounted(_, id, _)),
-            ) => {
-                self.barred().insert(id);
+        (when_done, when_taken_again)
+    }
+}
+
+#[async_methods]
+impl Consensus for RecordingConsensus {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
+        let steps = split(&command);
+        // What follows the use of a proof is meant only if that is accepted.
+        let is_conditional =
+            |index: usize| index > 0 && steps.first().is_some_and(|first| first.action.relies_on_proof());
+        let records: Vec<_> = steps
+            .iter()
+            .enumerate()
+            .map(|(index, step)| (!is_conditional(index)).then(|| self.record(step)))
+            .collect();
+        let outcome = self.inner.propose(command).await?;
+        for ((step, record), outcome) in steps.iter().zip(records).zip(step_outcomes(&outcome)) {
+            let (when_done, when_taken_again) = record.unwrap_or_else(|| self.record(step));
+            match (&outcome, when_done) {
+                (
+                    Ok(CommandEffect::Attempt(AttemptVerdict::Barred { .. })),
+                    Some(Fact::AttemptCounted(_, id, _)),
+                ) => {
+                    self.barred().insert(id);
+                }
+                (Ok(_), Some(fact)) => drop(self.ledger.note(fact)),
+                _ => {}
             }
-            (Ok(Ok(_)), Some(fact)) => drop(self.ledger.note(fact)),
-            _ => {}
+            if let (Ok(_), Some((again, fact))) = (&outcome, when_taken_again)
+                && let Ok(Ok(_)) = self.inner.propose(again).await
+            {
+                self.ledger.note(fact);
+            }
         }
-        if let (Ok(Ok(_)), Some((again, fact))) = (&outcome, when_taken_again)
-            && let Ok(Ok(_)) = self.inner.propose(again).await
-        {
-            self.ledger.note(fact);
-        }
-        outcome
+        Ok(outcome)
     }
 
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {

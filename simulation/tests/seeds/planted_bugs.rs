@@ -61,7 +61,9 @@ caught! {
     forget_epoch_mark: "one-realm", 0;
     forget_newer_copy: "newer-copy-wins", 0;
     forget_passwords: "no-password-twice", 4949, "--unmixed";
+    go_on_after_refusal: "safeguards-hold", 3;
     ignore_learner_role: "liveness", 12, "--unmixed";
+    ignore_premise: "safeguards-hold", 3;
     ignore_recovered_learner: "one-realm", 0;
     keep_erased_notes: "history-complete", 0, "--unmixed";
     keep_revoked_proofs: "safeguards-hold", 1;

@@ -11,7 +11,7 @@ mod check_factor;
 mod check_passcode;
 pub(crate) mod check_password;
 mod choose_method;
-mod code_page;
+pub(crate) mod code_page;
 mod confirm;
 pub mod custom;
 mod edit_profile;

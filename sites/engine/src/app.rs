@@ -17,6 +17,7 @@ use crate::ports::{Ports, SiteSettings};
 use crate::users::domain_lockouts::DomainLockouts;
 use discovery_cache::DiscoveryCache;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::Consensus;
 use passquorum_domain::types::language::Language;
 use passquorum_factors::oauth::AccessTokenCache;
 use passquorum_reports::DayCounter;
@@ -95,6 +96,13 @@ impl App {
     /// The same, but with an empty list of script runs.
     pub fn with_empty_script_runs(&self) -> Self {
         Self(Arc::new(AppInner { script_runs: ScriptRuns::default(), ..AppInner::clone(self) }))
+    }
+
+    /// The same, for a request that reaches the cluster through this port.
+    pub(crate) fn with_consensus(&self, consensus: Arc<dyn Consensus>) -> Self {
+        let mut inner = AppInner::clone(self);
+        inner.ports.consensus = consensus;
+        Self(Arc::new(inner))
     }
 
     /// The languages and texts that the realm has now.

@@ -10,8 +10,9 @@ use crate::app::App;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey, text};
 use crate::ports::Ports;
+use crate::ports::sequence::StepError;
+use crate::visitor::origin::VisitorOrigin;
 use failure::FailureDetail;
-use futures::future::{OptionFuture, join};
 use limits::SourceAttempts;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
 use passquorum_domain::authentication::method_attempt::{
@@ -22,7 +23,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, SequenceStep};
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId};
@@ -109,6 +110,27 @@ impl UncountedAttempt<'_> {
     /// Counts it with these ids. `source` is what the request was counted as against its address.
     pub async fn count(
         self,
+        ids: AttemptIds,
+        source: Option<SourceAttempts>,
+    ) -> Result<CountedAttempt, AppError> {
+        self.count_after(None, ids, source).await
+    }
+
+    /// Counts it against the visitor's address, and then against the user.
+    pub(crate) async fn count_from(
+        self,
+        origin: VisitorOrigin,
+        ids: AttemptIds,
+    ) -> Result<CountedAttempt, AppError> {
+        let ports = &self.app.ports;
+        let (source, step) = limits::prepare_count(ports, origin, random_uuid(&*ports.entropy)).await?;
+        let source = source.with_dialogue_step(self.claimant.dialogue);
+        self.count_after(Some(step), ids, Some(source)).await
+    }
+
+    async fn count_after(
+        self,
+        source_step: Option<SequenceStep>,
         mut ids: AttemptIds,
         source: Option<SourceAttempts>,
     ) -> Result<CountedAttempt, AppError> {
@@ -131,12 +153,17 @@ impl UncountedAttempt<'_> {
                 }
                 (details, _) => details.map_or(plain, Action::CountMethodAttempt),
             };
-            match ports.commit_with_id(request, actor.clone(), action, Some(detail.clone())).await {
+            let own = SequenceStep { request, actor: actor.clone(), detail: Some(detail.clone()), action };
+            match ports.commit_in_order(source_step.iter().cloned().chain([own]).collect()).await {
+                Ok(effect) => break (effect, details),
+                Err(StepError { step: 0, error }) if source_step.is_some() => {
+                    return Err(explain_unknown_outcome(limits::explain_lock(error)));
+                }
                 // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
-                Err(error) if error.until.is_some_and(|until| until <= ports.now()) => {
+                Err(StepError { error, .. }) if error.until.is_some_and(|until| until <= ports.now()) => {
                     ids = AttemptIds::random(ports);
                 }
-                other => break (other.map_err(explain_unknown_outcome)?, details),
+                Err(StepError { error, .. }) => return Err(explain_unknown_outcome(error)),
             }
         };
         let CommandEffect::Attempt(
@@ -223,12 +250,39 @@ impl CountedAttempt {
         ports: &Ports,
         failure: Option<FailureDetail>,
     ) -> Result<(), AppError> {
-        let refund = self.source.as_ref().filter(|_| failure.is_none()).map(|source| source.refund(ports));
-        let (result, _) = join(self.commit_result_once(ports, failure), OptionFuture::from(refund)).await;
-        match result {
-            Err(error) if error.code != ErrorCode::NotFound => Err(error),
+        match ports.commit_in_order(self.result_steps(ports, failure)?).await {
+            Err(StepError { error, .. }) if error.code != ErrorCode::NotFound => {
+                Err(explain_unknown_outcome(error))
+            }
             _ => Ok(()),
         }
+    }
+
+    /// Uses a proof up, and commits that the attempt was right. Returns false if the cluster refuses the proof: the attempt is then
+    /// still undecided.
+    pub(crate) async fn commit_use(&self, ports: &Ports, proof: SequenceStep) -> Result<bool, AppError> {
+        let steps = std::iter::once(proof).chain(self.result_steps(ports, None)?).collect();
+        match ports.commit_in_order(steps).await {
+            Err(StepError { step: 0, error }) if error.code == ErrorCode::TokenInvalid => return Ok(false),
+            Err(StepError { step: 0, error }) => return Err(error),
+            // The proof is used up, so the user could not try again. An attempt that stays counted does no harm.
+            Err(StepError { error, .. }) if error.code != ErrorCode::NotFound => {
+                tracing::warn!(failure = %error, "could not take back an attempt that was right");
+            }
+            _ => {}
+        }
+        Ok(true)
+    }
+
+    /// The decision comes last, since only it can be refused.
+    fn result_steps(
+        &self,
+        ports: &Ports,
+        failure: Option<FailureDetail>,
+    ) -> Result<Vec<SequenceStep>, AppError> {
+        let refund =
+            self.source.as_ref().filter(|_| failure.is_none()).and_then(|source| source.refund_step(ports));
+        Ok(refund.into_iter().chain([self.decision(ports, failure)?]).collect())
     }
 
     /// Commits the result, but fails with [`ErrorCode::NotFound`] if the attempt was decided before or its counter is gone.
@@ -237,6 +291,10 @@ impl CountedAttempt {
         ports: &Ports,
         failure: Option<FailureDetail>,
     ) -> Result<(), AppError> {
+        ports.commit_step(self.decision(ports, failure)?).await.map(drop).map_err(explain_unknown_outcome)
+    }
+
+    fn decision(&self, ports: &Ports, failure: Option<FailureDetail>) -> Result<SequenceStep, AppError> {
         let is_correct = failure.is_none();
         let detail = failure.map(|failure| failure.seal(ports)).transpose()?;
         let target = AttemptTarget::User(self.subject);
@@ -250,7 +308,7 @@ impl CountedAttempt {
             (Some(attempt), None) => Action::DecideMethodAttempt { attempt, right: is_correct },
             (None, _) => Action::DecideAttempt { attempt: self.attempt, target, right: is_correct },
         };
-        ports.commit_with_detail(actor, action, detail).await.map(drop).map_err(explain_unknown_outcome)
+        Ok(SequenceStep { detail, ..ports.step(actor, action) })
     }
 
     /// The message for a wrong attempt, with the number of attempts left. Fails if this was the last one.

@@ -2,6 +2,7 @@
 
 pub mod listings;
 pub(crate) mod request_state;
+pub(crate) mod sequence;
 
 use crate::error::AppError;
 use crate::hashing::HashingMode;
@@ -236,6 +237,11 @@ impl Ports {
             Some(state) => Ok(state),
             None => self.current_state().await,
         }
+    }
+
+    /// The same for a fact that no premise covers, so it is never this node's own state.
+    pub(crate) async fn confirmed_state(&self) -> Result<Arc<RealmState>, AppError> {
+        if request_state::is_assumed() { self.current_state().await } else { self.request_state().await }
     }
 
     /// The configuration, linearizable.

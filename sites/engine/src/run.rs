@@ -38,7 +38,7 @@ pub use attempt::count_attempt;
 use delivered_password::DeliveredPassword;
 pub(crate) use delivery::PasswordDelivery;
 pub use ending::{end, ended_error, replaced_error};
-pub(crate) use ending::{find_finished_run, finish};
+pub(crate) use ending::{find_finished_run, finish_step};
 pub use plan::plan_steps;
 pub use progress::ConsentPurpose;
 pub use progress::ProofBasis;
@@ -52,7 +52,7 @@ pub use ticket::{
 pub use unlock::UnlockOutcome;
 pub use values::RunValues;
 
-use self::progress::TicketPurpose;
+pub(crate) use self::progress::TicketPurpose;
 use crate::app::App;
 use crate::connected_systems::SystemAccount;
 use crate::error::AppError;
@@ -72,6 +72,7 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::command::SequenceStep;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
@@ -111,6 +112,8 @@ pub struct RunConfig {
     /// Whether the present step sets a password and has used its ticket, or the last page can give it to connected systems.
     /// It then changes nothing more, and says which password holds.
     pub(crate) has_set_password: bool,
+    /// The command that finishes the run, if the present form does so by setting a password.
+    pub(crate) finish: Option<SequenceStep>,
 }
 
 /// What the replicated state says about the user of a run.
@@ -178,7 +181,7 @@ impl RunConfig {
         if is_earlier_copy && !has_set_password {
             return Err(ended_error());
         }
-        Ok(Self { config, activities, names, recipients, language, user, has_set_password })
+        Ok(Self { config, activities, names, recipients, language, user, has_set_password, finish: None })
     }
 
     /// Fails if the user is locked and the present step needs a proof: its page would refuse every answer.
@@ -221,6 +224,11 @@ impl RunConfig {
         let is_proof =
             |activity: &Activity| activity.authenticates() || matches!(activity, Activity::ChangePassword(_));
         self.earlier_activities(progress).iter().any(is_proof)
+    }
+
+    /// The same, or one of several methods that a step needs.
+    pub(crate) fn has_proof(&self, progress: &RunProgress) -> bool {
+        self.is_authenticated(progress) || progress.activity_state.passed_methods != 0
     }
 
     fn earlier_activities(&self, progress: &RunProgress) -> &[Activity] {

@@ -143,6 +143,7 @@ impl World {
             commits_left: Mutex::default(),
             is_alone: Mutex::new(false),
             behind: Mutex::default(),
+            catches_up: Mutex::default(),
             term: Mutex::new(1),
             board: Mutex::default(),
         });

@@ -98,6 +98,8 @@ async fn locked_user_attempts_add_no_audit_records() {
     for _ in 0..5 {
         browser.post(STEP, &WRONG).await;
     }
+    let mut other = Browser::new(world.node("n1"));
+    start(&mut other, "forgot-password", "bob").await;
     let mut general = config().general;
     let before = |world: &World| world.consensus.state().totals().audit_seq;
     let refused = |page: Page, code: &str| {
@@ -106,10 +108,11 @@ async fn locked_user_attempts_add_no_audit_records() {
     };
     let seen = before(&world);
     assert!(browser.post(STEP, &WRONG).await.is_locked());
-    assert_eq!(before(&world), seen + 1, "the try is counted against the source alone");
+    assert_eq!(before(&world), seen);
     general.source_limit.threshold = 1;
     world.consensus.configure(passquorum_domain::config::ConfigChange::SetGeneral(general));
-    browser.post(STEP, &WRONG).await;
+
+    other.post(STEP, &WRONG).await;
     let seen = before(&world);
     for _ in 0..3 {
         refused(browser.post(STEP, &WRONG).await, "PQ-TOO-MANY-REQUESTS");

@@ -29,7 +29,7 @@ use crate::realm::epoch_mark::EpochMark;
 use crate::realm::gateway::{FailoverService, GatewayClient, GatewayServer};
 use crate::realm::test_copy::{self, ReadOnlyDirectories};
 use crate::telemetry::health::{self, HealthChecker};
-use crate::telemetry::instrumented::InstrumentedDirectories;
+use crate::telemetry::instrumented::directories::InstrumentedDirectories;
 use crate::telemetry::metrics::Metrics;
 use crate::telemetry::metrics::gauges::ScrapeContext;
 use crate::telemetry::monitoring::{self, MonitoringState};

@@ -46,6 +46,7 @@ mod recovered_codes;
 mod removal;
 mod retention;
 mod revocation;
+mod sequence;
 mod session;
 mod suspension;
 mod sweep;
@@ -67,7 +68,7 @@ use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState, TrackedState};
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
-use crate::types::ids::{KeyedHash, NodeId};
+use crate::types::ids::{KeyedHash, NodeId, RequestId};
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 
@@ -102,18 +103,7 @@ impl RealmState {
         let at = if planted::is_active(PlantedBug::ApplyReadsClock) { planted::clock() } else { at };
         let mut context = ApplyContext { state: TrackedState::new(self), at, actor, detail };
         context.handle_clock_rollback();
-        if let Some(outcome) = context.state.replay_outcome(request, at) {
-            return ApplyResult { outcome, touched: context.state.into_touched() };
-        }
-        let is_audited = action.is_audited();
-        let outcome = context.apply_action(action);
-        if let Err(rejection) = &outcome
-            && is_audited
-            && !context.is_already_audited(rejection)
-        {
-            context.audit(AuditEvent::Refused(rejection.clone()), None);
-        }
-        context.store_outcome(request, &outcome);
+        let outcome = context.apply_request(request, action);
         ApplyResult { outcome, touched: context.state.into_touched() }
     }
 }
@@ -122,6 +112,22 @@ impl<'a> ApplyContext<'a> {
     /// For a change outside the log, before an epoch's first node starts.
     fn offline(state: &'a mut RealmState, founder: NodeId, at: Timestamp) -> Self {
         Self { state: TrackedState::new(state), at, actor: Actor::LocalOperator(founder), detail: None }
+    }
+
+    fn apply_request(&mut self, request: RequestId, action: Action) -> CommandOutcome {
+        if let Some(outcome) = self.state.replay_outcome(request, self.at) {
+            return outcome;
+        }
+        let is_audited = action.is_audited();
+        let outcome = self.apply_action(action);
+        if let Err(rejection) = &outcome
+            && is_audited
+            && !self.is_already_audited(rejection)
+        {
+            self.audit(AuditEvent::Refused(rejection.clone()), None);
+        }
+        self.store_outcome(request, &outcome);
+        outcome
     }
 
     fn apply_action(&mut self, action: Action) -> CommandOutcome {
@@ -224,6 +230,7 @@ impl<'a> ApplyContext<'a> {
             Action::DailyTask { task, step } => self.apply_task_step(task, step),
             Action::MoveWebhook { webhook, from, step } => self.advance_webhook(webhook, from, step),
             Action::SealWebhookPath(path) => self.seal_webhook_path(&path),
+            Action::Sequence(sequence) => self.apply_sequence(sequence.0),
             Action::Drill(step) => self.apply_drill_step(step),
             Action::Contact(change) => self.apply_contact_change(change),
             Action::CheckDirectory(connection, result) => self.record_directory_check(connection, result),

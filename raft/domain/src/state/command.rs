@@ -7,10 +7,12 @@ mod nodes;
 mod promised_emails;
 mod roles;
 mod rollback;
+mod sequence;
 mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
 pub use promised_emails::PromisedEmails;
+pub use sequence::{Premise, RunKeys, Sequence, SequenceStep};
 pub use trust::{GrantStep, TrustChange};
 
 use crate::authentication::call::CallStep;
@@ -466,6 +468,7 @@ pub enum Action {
     Contact(super::contact::ContactChange),
     CheckDirectory(ConnectionId, super::directory_check::CheckResult),
     Drill(super::drill::DrillStep),
+    Sequence(Box<JsonDocument<Sequence>>),
 }
 
 impl Action {

@@ -24,6 +24,16 @@ pub enum CommandEffect {
     Attempt(AttemptVerdict),
     /// The new label revision. A removal raises it too.
     Label(u64),
+    /// The outcome of each step that was applied. [`step_outcomes`] reads it.
+    Sequence(Vec<Result<Option<AttemptVerdict>, Rejection>>),
+}
+
+/// The outcomes of a sequence's steps, or else the outcome itself.
+#[must_use]
+pub fn step_outcomes(outcome: &CommandOutcome) -> Vec<CommandOutcome> {
+    let Ok(CommandEffect::Sequence(steps)) = outcome else { return vec![outcome.clone()] };
+    let effect = |verdict: Option<_>| verdict.map_or(CommandEffect::Done, CommandEffect::Attempt);
+    steps.iter().map(|step| step.clone().map(effect)).collect()
 }
 
 /// Why nothing was changed.

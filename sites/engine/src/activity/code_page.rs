@@ -9,7 +9,7 @@ use crate::visitor::step_form::{PASSKEY_BUTTON, StepButton, StepField, StepForm}
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_factors::totp;
 
-pub(super) fn takes(factor: &Factor) -> bool {
+pub(crate) fn takes(factor: &Factor) -> bool {
     matches!(factor, Factor::App | Factor::RecoveryCode | Factor::Passkey)
 }
 

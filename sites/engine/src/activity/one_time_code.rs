@@ -14,7 +14,7 @@ use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, SequenceStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 
@@ -39,31 +39,37 @@ pub(super) async fn spend_code(
     let policy = context.policy()?;
     let attempt = count_attempt(context, method, [code.to_string().as_str()]).await?;
     let code_to_try = attempt.admit(Some(code)).unwrap_or(KeyedHash([0; 32]));
-    let spent = !has_lost_basis(context, code).await?
-        && match to_action {
-            Some(to_action) => match ports
-                .commit_with_id(request, Actor::Anonymous, to_action(context.subject(), code_to_try), None)
-                .await
-            {
-                Ok(_) => true,
-                Err(error) if error.code == ErrorCode::TokenInvalid => false,
-                Err(error) => return Err(error),
-            },
-            None => is_passcode(context, code_to_try),
-        };
-    let is_correct = spent && context.user().is_some();
+    let is_valid =
+        !has_lost_basis(context, code).await? && (to_action.is_some() || is_passcode(context, code_to_try));
+    let spend = to_action.map(|to_action| SequenceStep {
+        request,
+        actor: Actor::Anonymous,
+        detail: None,
+        action: to_action(context.subject(), code_to_try),
+    });
+    match spend {
+        _ if !is_valid => {}
+        Some(spend) if context.user().is_some() => {
+            if attempt.commit_use(ports, spend).await? {
+                return Ok(StepResult::passed());
+            }
+        }
+        // An unknown name takes as many rounds.
+        Some(spend) => match ports.commit_step(spend).await {
+            Err(error) if error.code != ErrorCode::TokenInvalid => return Err(error),
+            _ => {}
+        },
+        None if context.user().is_some() => {
+            context.identity_claim(&"").record_success(&attempt).await;
+            return Ok(StepResult::passed());
+        }
+        None => {}
+    }
     let kind =
         if method == Some(GuessableMethod::EmailCode) { failure::EMAIL_CODE } else { failure::PASSCODE };
-    let detail = failure::detail(&context.audit_note(), &[kind, failure::INVALID]);
-    let decided = attempt.commit_result(ports, (!is_correct).then_some(detail)).await;
-    if is_correct {
-        // The code is spent, so the user could not try again. An attempt that stays counted does no harm.
-        if let Err(error) = decided {
-            tracing::warn!(failure = %error, "could not reset the count of attempts after a successful one");
-        }
-        return Ok(StepResult::passed());
-    }
-    decided?;
+    attempt
+        .commit_result(ports, Some(failure::detail(&context.audit_note(), &[kind, failure::INVALID])))
+        .await?;
     let mut problems = FieldErrors::default();
     let message = context.identity_claim(&"").wrong_code_message(error_message);
     problems.add(field, attempt.attempts_left_message(message, policy, ports)?);

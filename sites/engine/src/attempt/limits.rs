@@ -6,7 +6,7 @@ use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, SequenceStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash};
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -44,12 +44,17 @@ impl SourceAttempts {
     }
 
     /// Uncounts them after a success. Other attempts stay counted: otherwise an attacker with one
-    /// account could guess at others without limit. An error is only logged.
-    pub async fn refund(&self, ports: &Ports) {
+    /// account could guess at others without limit.
+    pub(super) fn refund_step(&self, ports: &Ports) -> Option<SequenceStep> {
         let Self { source, attempts } = self.clone();
-        if ports.local_config().is_some_and(|config| config.general.attempts.counts_only_failures())
-            && let Err(error) =
-                ports.commit(Actor::Anonymous, Action::TakeBackAttempts { source, attempts }).await
+        let is_refunded = ports.local_config()?.general.attempts.counts_only_failures();
+        is_refunded.then(|| ports.step(Actor::Anonymous, Action::TakeBackAttempts { source, attempts }))
+    }
+
+    /// Commits that. An error is only logged.
+    pub async fn refund(&self, ports: &Ports) {
+        if let Some(step) = self.refund_step(ports)
+            && let Err(error) = ports.commit_step(step).await
         {
             tracing::warn!(failure = %error, "could not take back a right attempt of an address");
         }
@@ -67,16 +72,28 @@ pub async fn count_step(
     origin: VisitorOrigin,
     dialogue: Uuid,
 ) -> Result<SourceAttempts, AppError> {
+    let (counted, step) = prepare_count(ports, origin, dialogue).await?;
+    ports.commit_step(step).await.map(|_| counted).map_err(explain_lock)
+}
+
+/// What will be counted, and the command that counts it. Fails if the address is known to be locked.
+pub(super) async fn prepare_count(
+    ports: &Ports,
+    origin: VisitorOrigin,
+    id: Uuid,
+) -> Result<(SourceAttempts, SequenceStep), AppError> {
     let source = source_hash(ports, origin)?;
-    let attempt = AttemptId(dialogue);
-    let target = AttemptTarget::Source(source);
+    let (attempt, target) = (AttemptId(id), AttemptTarget::Source(source));
     if let Some(until) = ports.locked_until(target).await? {
         return Err(rate_limit_error(until));
     }
-    match ports.commit(Actor::Anonymous, Action::CountAttempt { attempt, target, policy: None }).await {
-        Err(AppError { code: ErrorCode::Locked, until: Some(until), .. }) => Err(rate_limit_error(until)),
-        other => other.map(|_| SourceAttempts { source, attempts: vec![attempt] }),
-    }
+    let step = ports.step(Actor::Anonymous, Action::CountAttempt { attempt, target, policy: None });
+    Ok((SourceAttempts { source, attempts: vec![attempt] }, step))
+}
+
+/// For the error of that command.
+pub(super) fn explain_lock(error: AppError) -> AppError {
+    error.until.filter(|_| error.code == ErrorCode::Locked).map_or(error, rate_limit_error)
 }
 
 /// The failure for a source that has reached its limit.

@@ -5,7 +5,7 @@ use super::exchanges::ExchangeRunner;
 use super::recovered_codes;
 use super::suspension::{self, METHOD_SUSPENDED};
 use crate::app::App;
-use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, failure, limits};
+use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, failure};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
@@ -18,8 +18,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
-use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::state::command::{Action, SequenceStep};
+
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -159,16 +159,11 @@ impl<'a> IdentityClaim<'a> {
         method: Option<GuessableMethod>,
         values: &[&str],
     ) -> Result<CountedAttempt, AppError> {
-        let source = match self.operator {
-            None => Some(
-                limits::count_source(&self.app.ports, self.origin)
-                    .await?
-                    .with_dialogue_step(self.claimant.dialogue),
-            ),
-            Some(_) => None,
-        };
         let ids = AttemptIds::from_hash_until(self.expires, self.derive_form_bytes("attempt", values)?)?;
-        self.attempt(method).count(ids, source).await
+        match self.operator {
+            None => self.attempt(method).count_from(self.origin, ids).await,
+            Some(_) => self.attempt(method).count(ids, None).await,
+        }
     }
 
     pub(super) fn attempt(&self, method: Option<GuessableMethod>) -> UncountedAttempt<'_> {
@@ -263,16 +258,11 @@ impl<'a> IdentityClaim<'a> {
             recovered_codes::judge(ports, self.config, user, self.subject).await?;
         }
         let action = Action::UseCredential { subject: self.subject, id, used };
-        match ports.commit_with_id(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await
-        {
-            Ok(_) => {
-                self.record_success(&attempt).await;
-                Ok(MethodOutcome::Done(Some(id)))
-            }
-            Err(error) if error.code == ErrorCode::TokenInvalid => {
-                self.record_failure(&attempt, field, error_key, [term, cause]).await
-            }
-            Err(error) => Err(error),
+        let detail = Some(ports.seal_detail(&self.note)?);
+        if attempt.commit_use(ports, SequenceStep { request, actor: self.actor(), detail, action }).await? {
+            Ok(MethodOutcome::Done(Some(id)))
+        } else {
+            self.record_failure(&attempt, field, error_key, [term, cause]).await
         }
     }
 }

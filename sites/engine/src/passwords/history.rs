@@ -73,7 +73,7 @@ impl AcceptedPassword {
             return Ok(None);
         };
         Ok(ports
-            .request_state()
+            .confirmed_state()
             .await?
             .password_record(*subject)
             .and_then(|record| record.history_position(*new_hash)))
@@ -129,12 +129,9 @@ impl AcceptedPassword {
                 None => None,
             };
             let long = set.zip(length_tier).map(|(set, at_least)| LongPassword { set, at_least });
-            ports
-                .commit(
-                    Actor::Realm,
-                    Action::RememberPasswords { subject, newest: recent_hashes, keep: history_len, long },
-                )
-                .await?;
+            let remember =
+                Action::RememberPasswords { subject, newest: recent_hashes, keep: history_len, long };
+            ports.defer(ports.step(Actor::Realm, remember)).await?;
         }
         if let Some((policy, note)) = shadow {
             ports

@@ -9,6 +9,8 @@ use std::sync::Arc;
 #[derive(Default)]
 struct RequestState {
     last_read: Option<Arc<RealmState>>,
+    /// Whether that was only this node's own state.
+    is_assumed: bool,
     proposals: Vec<RequestId>,
 }
 
@@ -26,7 +28,16 @@ fn with_request<T>(access: impl FnOnce(&mut RequestState) -> T) -> Option<T> {
 }
 
 pub(super) fn record_read(state: &Arc<RealmState>) {
-    with_request(|request| request.last_read = Some(Arc::clone(state)));
+    with_request(|request| (request.last_read, request.is_assumed) = (Some(Arc::clone(state)), false));
+}
+
+/// Takes this node's own state in place of a read.
+pub(crate) fn assume(state: Arc<RealmState>) {
+    with_request(|request| (request.last_read, request.is_assumed) = (Some(state), true));
+}
+
+pub(super) fn is_assumed() -> bool {
+    with_request(|request| request.is_assumed).unwrap_or(false)
 }
 
 pub(super) fn record_proposal(id: RequestId) {

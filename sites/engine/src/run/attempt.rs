@@ -1,7 +1,7 @@
 //! Counts the attempts of a run's user.
 
 use super::RunContext;
-use crate::attempt::{Claimant, CountedAttempt, UncountedAttempt, limits};
+use crate::attempt::{Claimant, CountedAttempt, UncountedAttempt};
 use crate::error::AppError;
 use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod, NameKeys};
 
@@ -16,7 +16,7 @@ pub async fn count_attempt<'t>(
     let claimant = context.claimant();
     let ports = &app.ports;
     let ids = context.progress.attempt_ids(ports, inputs)?;
-    let source = limits::count_source(ports, context.origin).await?.with_dialogue_step(claimant.dialogue);
+
     context.policy()?;
     let attempt = UncountedAttempt {
         app,
@@ -26,7 +26,7 @@ pub async fn count_attempt<'t>(
         operator: None,
         note: &context.audit_note(),
     };
-    attempt.count(ids, Some(source)).await
+    attempt.count_from(context.origin, ids).await
 }
 
 impl RunContext<'_> {

@@ -3,7 +3,7 @@
 //! After a proof, the next person at the browser could continue the run from an open page. So when the user finishes or leaves such a run, the realm
 //! remembers that it has ended, for every copy of its cookie. Without that it expires soon after its last step.
 
-use super::{RunConfig, RunOutcome, RunProgress};
+use super::{RunConfig, RunOutcome, RunProgress, first_step_from, proof_basis};
 use crate::app::App;
 use crate::error::AppError;
 use crate::locale::MessageKey;
@@ -12,7 +12,7 @@ use crate::visitor::FormData;
 use passquorum_domain::policy::workflow::{Activity, IdleTimeout};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, SequenceStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 
@@ -43,11 +43,18 @@ impl RunConfig {
         timeout.map_or(progress.expires, |timeout| progress.expires.min(now.plus(timeout)))
     }
 
+    /// Whether a password that the present step sets is the last thing that the run does.
+    pub(crate) fn ends_with_password(&self, progress: &RunProgress) -> bool {
+        self.current_activity(progress).is_some_and(proof_basis::sets_password)
+            && first_step_from(&self.activities, progress.position.saturating_add(1)) >= self.activities.len()
+            && self.config.general.passwords.connected_systems.is_empty()
+            && progress.offline.is_none()
+    }
+
     /// Whether any copy of the run's cookie may contain a proof. An earlier copy may, if a failure sent the run back to its start.
     fn may_hold_proof(&self, progress: &RunProgress) -> bool {
         let is_restart = |activity: &Activity| matches!(activity, Activity::RestartOnError(_));
-        let has_proof = self.is_authenticated(progress) || progress.activity_state.passed_methods != 0;
-        progress.outcome.is_none() && (has_proof || self.activities().iter().any(is_restart))
+        progress.outcome.is_none() && (self.has_proof(progress) || self.activities().iter().any(is_restart))
     }
 }
 
@@ -74,25 +81,22 @@ pub async fn end(app: &App, progress: &RunProgress) -> Result<(), AppError> {
     app.ports.commit(actor, action).await.map(drop)
 }
 
-/// Ends every earlier copy of a run that this form has finished. A failure is only logged, since the user's task is done.
-pub(crate) async fn finish(ports: &Ports, progress: &RunProgress, form: &FormData, outcome: RunOutcome) {
-    let commit = async {
-        let run = progress.finish_id(ports)?;
-        let subject = progress.subject.hash();
-        let until = progress.expires.plus(MAX_CLOCK_SKEW);
-        let action = Action::FinishRun { run, until };
-        ports
-            .commit_with_id(
-                progress.finish_request_id(ports, form, outcome)?,
-                Actor::User(subject),
-                action,
-                None,
-            )
-            .await
-    };
-    if let Err(error) = commit.await {
-        tracing::warn!(failure = %error, "could not end a finished task; a copy of its cookie stays valid for some minutes");
-    }
+/// Ends every earlier copy of a run that this form has finished.
+pub(crate) fn finish_step(
+    ports: &Ports,
+    progress: &RunProgress,
+    form: &FormData,
+    outcome: RunOutcome,
+) -> Result<SequenceStep, AppError> {
+    Ok(SequenceStep {
+        request: progress.finish_request_id(ports, form, outcome)?,
+        actor: Actor::User(progress.subject.hash()),
+        detail: None,
+        action: Action::FinishRun {
+            run: progress.finish_id(ports)?,
+            until: progress.expires.plus(MAX_CLOCK_SKEW),
+        },
+    })
 }
 
 /// The finished run, if this very form has finished it before. Its answer may have been lost.

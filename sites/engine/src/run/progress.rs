@@ -150,6 +150,9 @@ pub struct RunProgress {
     pub added_proof: Option<(usize, AddedProof)>,
     #[serde(default, rename = "u", skip_serializing_if = "Option::is_none")]
     pub unlock: Option<UnlockOutcome>,
+    /// A node that has applied it knows all that the run has done.
+    #[serde(default, rename = "c", skip_serializing_if = "Option::is_none")]
+    pub last_commit: Option<Uuid>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -267,6 +270,7 @@ impl RunProgress {
             password_doubted_until: None,
             added_proof: None,
             unlock: None,
+            last_commit: None,
             delivered: None,
         }
     }
@@ -322,7 +326,7 @@ impl RunProgress {
     }
 
     /// The id under which the realm remembers that the run is finished. Under [`Self::session_id`], its last page would be refused too.
-    pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
+    pub(crate) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         Ok(SessionId(KeyedHash(self.derive_bytes(ports, "finish", 0)?)))
     }
 

@@ -5,13 +5,13 @@ use super::{RunContext, StepResult};
 use crate::audit::note::{describe_methods, seal_with_facts};
 use crate::error::AppError;
 use crate::locale::text;
-use crate::methods::{revocation, suspension};
+use crate::methods::suspension;
 use crate::notify::{TaskNotification, promise};
-use crate::ports::{Ports, request_state};
+use crate::ports::{Ports, request_state, sequence};
 use crate::request_log;
 use crate::users::read_back;
 use crate::users::standing::UserStanding;
-use futures::future::{BoxFuture, OptionFuture, join};
+use futures::future::BoxFuture;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
@@ -19,10 +19,10 @@ use passquorum_domain::email::{EmailAddress, EmailParameter};
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::{Action, PromisedEmails};
+use passquorum_domain::state::command::{Action, PromisedEmails, SequenceStep};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{KeyedHash, RequestId, TicketId};
+use passquorum_domain::types::ids::{KeyedHash, TicketId};
 use passquorum_domain::types::time::Span;
 use std::fmt::Display;
 use std::time::Duration;
@@ -149,6 +149,17 @@ pub async fn prepare_change<T: Send + 'static, E: HasErrorCode>(
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketFuture<T, E>, AppError> {
+    let is_password = matches!(kind, TicketKind::Reset | TicketKind::Change);
+    let (ports, finish) =
+        (context.app.ports.clone(), context.run_config.finish.clone().filter(|_| is_password));
+    let work = async move {
+        let value = work.await?;
+        if let Some(finish) = finish {
+            // The engine finishes the run itself if this has not.
+            drop(ports.defer(finish).await);
+        }
+        Ok::<_, E>(value)
+    };
     prepare_email_removal(context, None, kind, work).await
 }
 
@@ -301,7 +312,7 @@ async fn open_and_execute<T, E: HasErrorCode>(
         }
         other => other?,
     };
-    let result = work.await;
+    let (result, mut steps) = sequence::collect_deferred(work).await;
     if let Err(error) = &result {
         tracing::warn!(%ticket, %error, "a directory change failed");
     }
@@ -325,10 +336,10 @@ async fn open_and_execute<T, E: HasErrorCode>(
     }
     let may_have_set_password = matches!(kind, TicketKind::Reset | TicketKind::Change)
         && matches!(outcome, Ok(()) | Err(ErrorCode::UnknownOutcome));
-    let revoke = OptionFuture::from(
-        may_have_set_password.then(|| revocation::revoke_proofs(&ports, &actor, subject, run)),
+    steps.extend(
+        may_have_set_password.then(|| ports.step(actor.clone(), Action::RevokeProofs { subject, by: run })),
     );
-    join(revoke, close_ticket(&ports, actor.clone(), ticket, outcome, emails_for(outcome))).await;
+    close_ticket(&ports, steps, actor, ticket, outcome, emails_for(outcome)).await;
     Ok(match result {
         Ok(value) => TicketedOutcome::Done(value),
         Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketedOutcome::Unknown,
@@ -336,10 +347,11 @@ async fn open_and_execute<T, E: HasErrorCode>(
     })
 }
 
-/// Commits the outcome. If that fails, the user still reads the real answer, and the node goes on trying. If it dies or stays cut off,
+/// Commits the outcome after steps that cannot be refused. If that fails, the user still reads the real answer, and the node goes on trying. If it dies or stays cut off,
 /// the leader's sweep closes the ticket as unknown, which sends the held emails.
 async fn close_ticket(
     ports: &Ports,
+    mut steps: Vec<SequenceStep>,
     actor: Actor,
     ticket: TicketId,
     outcome: Result<(), ErrorCode>,
@@ -351,10 +363,11 @@ async fn close_ticket(
         Err(code) => TicketResult::Failed { code: code.as_str().to_owned() },
     };
     let close = promise::release(ports, &actor, emails, Action::CloseTicket { ticket, result }).await;
-    let (ports, request) = (ports.clone(), RequestId::internal(ports.now(), random_uuid(&*ports.entropy)));
+    steps.push(ports.step(actor, close));
+    let ports = ports.clone();
     let try_to_close = move || {
-        let (ports, actor, close) = (ports.clone(), actor.clone(), close.clone());
-        async move { ports.commit_with_id(request, actor, close, None).await }
+        let (ports, steps) = (ports.clone(), steps.clone());
+        async move { ports.commit_in_order(steps).await.map_err(|failure| failure.error) }
     };
     if let Err(error) = try_to_close().await {
         tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change yet");

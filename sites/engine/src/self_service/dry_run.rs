@@ -80,6 +80,7 @@ pub async fn simulate_run(
     let names = request.workflow.names.clone();
     let mut run_config = RunConfig {
         has_set_password: false,
+        finish: None,
         config: request.config,
         activities,
         names,

@@ -1,8 +1,10 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
 mod outcome;
+mod own_state;
 mod page;
 pub(super) mod start;
+mod step_consensus;
 
 use super::call;
 use super::drill::{self, DrillAnswer};
@@ -33,7 +35,9 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use start::{RequestedUser, begin_run, begin_run_from_link};
+
 use std::sync::Arc;
+use step_consensus::StepConsensus;
 
 /// The marker of the form that asks for more time. It names no step.
 const EXTEND_MARKER: &str = "extend";
@@ -93,8 +97,7 @@ impl SelfService for Engine {
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
-        let work = Box::pin(self.process_step(visitor, &run, &form));
-        let work = Box::pin(request_state::scope(crate::users::share_reads(work)));
+        let work = Box::pin(crate::users::share_reads(self.process_step(visitor, &run, &form)));
         let response = request_log::step(visitor.request_id(), "submit", work).await;
         Ok(match response.map_err(|error| error.localize(&texts))? {
             SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {
@@ -266,6 +269,32 @@ impl Engine {
         if (progress.outcome.is_some() && !is_retry) || marker != progress.step_marker() {
             return Ok(SubmitResponse::Stale);
         }
+        let mut assumption = own_state::for_form(&self.0, progress);
+        loop {
+            let (state, premise) = assumption.take().unzip();
+            let consensus = Arc::new(StepConsensus::new(self.0.ports.clone(), premise));
+            let engine = Self(self.0.with_consensus(consensus.clone()));
+            let step = request_state::scope(async {
+                if let Some(state) = state {
+                    request_state::assume(state);
+                }
+                Box::pin(engine.take_step(&consensus, visitor, progress, form)).await
+            });
+            if let Some(response) = step.await? {
+                return Ok(response);
+            }
+        }
+    }
+
+    /// None if this node's own state was outdated, so that nothing was done.
+    async fn take_step(
+        &self,
+        consensus: &StepConsensus,
+        visitor: &Visitor,
+        progress: &RunProgress,
+        form: &FormData,
+    ) -> Result<Option<SubmitResponse>, AppError> {
+        let ports = &self.0.ports;
         let language = parse_language(form, PAGE_LANGUAGE_FIELD);
         let state = self.read_state(progress).await?;
         if progress.outcome.is_none()
@@ -275,23 +304,59 @@ impl Engine {
                 finished.delivered =
                     RunContext::new(&self.0, &run_config, progress, visitor).delivered_password(form)?;
             }
-            return Ok(SubmitResponse::Continue(self.seal_run(visitor, None, &finished).await?));
+            return Ok(Some(SubmitResponse::Continue(self.seal_run(visitor, None, &finished).await?)));
         }
-        let run_config = RunConfig::from_state(&self.0, &state, progress, language.clone())?;
+        let mut run_config = RunConfig::from_state(&self.0, &state, progress, language.clone())?;
+        if run_config.ends_with_password(progress) && state.level().has_safe_defaults() {
+            run_config.finish = Some(run::finish_step(ports, progress, form, RunOutcome::Done)?);
+        }
         let submission = Box::pin(async {
-            let result = steps::submit(&self.0, &run_config, progress, visitor, form).await?;
-            Ok(steps::take_automatic_steps(&self.0, &state, visitor, language.as_ref(), result).await)
+            let result = steps::submit(&self.0, &run_config, progress, visitor, form).await;
+            consensus
+                .confirm()
+                .await
+                .map_err(|error| RunConfig::reword_read_error(&self.0, progress, error.into()))?;
+            Ok(steps::take_automatic_steps(&self.0, &state, visitor, language.as_ref(), result?).await)
         });
         let submitted = self.with_timing_guard(&run_config, progress, submission).await;
+        if consensus.is_outdated() {
+            return Ok(None);
+        }
         log_activity(run_config.current_activity(progress), submitted.as_ref().map(|(_, next)| next));
         outcome::record_submission(&self.0, visitor, &run_config, progress, submitted.as_ref());
-        let (updated, next) = submitted?;
+        let (mut updated, next) = submitted?;
+        // Other steps need the room in the cookie.
+        updated.last_commit = consensus
+            .last_commit()
+            .or(progress.last_commit)
+            .filter(|_| own_state::is_plain_step(&run_config, &updated));
+        if let Some(outcome) = updated
+            .outcome
+            .filter(|_| progress.outcome.is_none() && !matches!(next, NextStep::Fail(_) | NextStep::Retry(_)))
+        {
+            let finish = run::finish_step(ports, progress, form, outcome)?;
+            // The user's task is done, so a failure is only logged.
+            if !consensus.has_accepted(finish.request)
+                && let Err(error) = ports.commit_step(finish).await
+            {
+                tracing::warn!(failure = %error, "could not end a finished task; a copy of its cookie stays valid for some minutes");
+            }
+        }
+        self.respond(visitor, &run_config, progress, form, (updated, next)).await.map(Some)
+    }
+
+    async fn respond(
+        &self,
+        visitor: &Visitor,
+        run_config: &RunConfig,
+        progress: &RunProgress,
+        form: &FormData,
+        (updated, next): (RunProgress, NextStep),
+    ) -> Result<SubmitResponse, AppError> {
+        let language = parse_language(form, PAGE_LANGUAGE_FIELD);
         Ok(match next {
             NextStep::Advance(_) | NextStep::Stay(_) | NextStep::End(_) => {
-                if let Some(outcome) = updated.outcome.filter(|_| progress.outcome.is_none()) {
-                    run::finish(&self.0.ports, progress, form, outcome).await;
-                }
-                SubmitResponse::Continue(self.seal_run(visitor, Some(&run_config), &updated).await?)
+                SubmitResponse::Continue(self.seal_run(visitor, Some(run_config), &updated).await?)
             }
             NextStep::Retry(problems) => {
                 let updated = updated.with_next_try();
@@ -311,11 +376,11 @@ impl Engine {
                 };
                 if let Some(with_errors) = with_errors {
                     return Ok(SubmitResponse::Continue(
-                        self.seal_run(visitor, Some(&run_config), &with_errors).await?,
+                        self.seal_run(visitor, Some(run_config), &with_errors).await?,
                     ));
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
-                let run = self.seal_run(visitor, Some(&run_config), &updated).await?;
+                let run = self.seal_run(visitor, Some(run_config), &updated).await?;
                 let deadline = run_config.idle_deadline(&updated, self.0.ports.now());
                 SubmitResponse::Retry {
                     run,
@@ -326,7 +391,7 @@ impl Engine {
             NextStep::Fail(error) => {
                 let error = run_config.reword_error(progress, error);
                 SubmitResponse::Failed {
-                    run: self.seal_run(visitor, Some(&run_config), &updated).await?,
+                    run: self.seal_run(visitor, Some(run_config), &updated).await?,
                     error,
                 }
             }

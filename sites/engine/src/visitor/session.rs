@@ -123,7 +123,7 @@ impl SealedCookie {
     /// limit the size of headers.
     pub(crate) fn padded_len(self) -> usize {
         match self {
-            Self::Progress => 1_280,
+            Self::Progress => 1_324,
             Self::FormInput | Self::Operator => 2_800,
             Self::CallerDialogue | Self::SearchResult => 1_100,
             Self::Admin

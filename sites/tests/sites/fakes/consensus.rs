@@ -48,6 +48,8 @@ pub(crate) struct FakeConsensus {
     pub(crate) is_alone: Mutex<bool>,
     /// The stale state that this node sees while it lags.
     pub(super) behind: Mutex<Option<Arc<RealmState>>>,
+    /// Whether a linearizable read ends that, as on a real node.
+    pub(crate) catches_up: Mutex<bool>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
     pub(super) board: Mutex<Arc<FindingBoard>>,
@@ -194,6 +196,7 @@ impl Consensus for FakeConsensus {
 
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         let quorum = *lock(&self.quorum);
+        lock(&self.behind).take_if(|_| consistency == Consistency::Linearizable && *lock(&self.catches_up));
         match consistency {
             Consistency::Local => Ok(self.local_state()),
             Consistency::Linearizable if quorum == Quorum::Lost => Err(ReadError::NoQuorum),

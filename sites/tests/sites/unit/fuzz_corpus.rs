@@ -55,6 +55,7 @@ fn every_input_of_cookies_passes() {
     let progress = RunProgress {
         added_proof: None,
         unlock: None,
+        last_commit: None,
 
         run: Uuid::from_u128(1),
         expires,

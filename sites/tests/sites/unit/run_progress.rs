@@ -106,6 +106,8 @@ fn max_size_progress() -> RunProgress {
         },
         added_proof: Some((12, passquorum_sites_engine::run::AddedProof::BeforeSpentCode)),
         unlock: None,
+        // Only a step without an address or a computer has it.
+        last_commit: None,
         skipped: (0..12).collect(),
         values: RunValues::default(),
         // No run has both.

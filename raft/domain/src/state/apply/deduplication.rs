@@ -101,6 +101,13 @@ impl RealmState {
         self.requests.get(&request).map(|stored| &stored.outcome)
     }
 
+    /// Whether this state is at least as new as a committed request of a node.
+    #[must_use]
+    pub fn has_applied(&self, request: RequestId) -> bool {
+        self.requests.contains_key(&request)
+            || request.time().is_some_and(|at| at < self.totals.forgotten_before)
+    }
+
     /// The earlier answer, or the refusal of a request that is too old.
     pub(super) fn replay_outcome(&self, request: RequestId, at: Timestamp) -> Option<CommandOutcome> {
         if let Some(stored) = self.requests.get(&request)

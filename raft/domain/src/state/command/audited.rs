@@ -11,6 +11,7 @@ impl Action {
         !matches!(
             self.bare(),
             Self::MoveWebhook { .. }
+                | Self::Sequence(_)
                 | Self::NoteTokenUse(_)
                 | Self::TrackObject(..)
                 | Self::StoreCookie { .. }

@@ -40,7 +40,7 @@ impl Action {
             Self::EditConfig { change, .. } if change.0.has_vouching() => FeatureLevel::TWELFTH,
             Self::DailyTask { step: TaskStep::AcceptLosses, .. } => FeatureLevel::TWELFTH,
             Self::SealWebhookPath(_) | Self::Contact(_) | Self::CheckDirectory(..) => FeatureLevel::TWELFTH,
-            Self::Drill(_) => FeatureLevel::TWELFTH,
+            Self::Drill(_) | Self::Sequence(_) => FeatureLevel::TWELFTH,
             Self::CreateApiToken(token) if token.scopes.iter().any(|scope| matches!(scope, ApiScope::Contacts | ApiScope::Unlock)) => FeatureLevel::TWELFTH,
             Self::ChangeCredential { change: CredentialChange::Add(credential), .. } if !credential.implies_factor() => FeatureLevel::TWELFTH,
             _ => FeatureLevel::FLOOR,

@@ -1,6 +1,6 @@
 //! Which nodes may propose an action.
 
-use super::Action;
+use super::{Action, SequenceStep};
 use crate::state::backups::{BackupChange, BackupKeyStep};
 use crate::state::bulk_task::BulkStep;
 use crate::state::contact::ContactChange;
@@ -15,6 +15,11 @@ impl Action {
     pub fn is_allowed_for(&self, role: NodeRole) -> bool {
         if let Self::WithEmails(action, _) = self {
             return action.0.may_have_emails() && action.0.is_allowed_for(role);
+        }
+        if let Self::Sequence(sequence) = self {
+            let is_allowed =
+                |step: &SequenceStep| step.action.may_be_step() && step.action.is_allowed_for(role);
+            return role != NodeRole::DmzLearner && sequence.0.steps.iter().all(is_allowed);
         }
         match role {
             NodeRole::Voter => !self.is_leader_only(),

@@ -9,8 +9,12 @@ impl Action {
     /// is not listed.
     #[must_use]
     pub fn is_irreversible(&self) -> bool {
-        !matches!(
-            self.bare(),
+        !self.parts().all(Self::is_reversible)
+    }
+
+    fn is_reversible(&self) -> bool {
+        matches!(
+            self,
             // What any visitor causes.
             Self::CountAttempt { .. }
                 | Self::DecideAttempt { .. }
@@ -57,13 +61,15 @@ impl Action {
     /// Whether it accepts a proof, or acts on one.
     #[must_use]
     pub fn relies_on_proof(&self) -> bool {
-        matches!(
-            self.bare(),
-            Self::UseCredential { .. }
-                | Self::SpendPasscode { .. }
-                | Self::SpendMailCode { .. }
-                | Self::SpendMailCodeAfterProof { .. }
-                | Self::OpenTicket { .. }
-        )
+        self.parts().any(|part| {
+            matches!(
+                part,
+                Self::UseCredential { .. }
+                    | Self::SpendPasscode { .. }
+                    | Self::SpendMailCode { .. }
+                    | Self::SpendMailCodeAfterProof { .. }
+                    | Self::OpenTicket { .. }
+            )
+        })
     }
 }

@@ -14,15 +14,18 @@ use passquorum_domain::authentication::method_attempt::{
 };
 use passquorum_domain::authentication::password_record::LongPassword;
 use passquorum_domain::authentication::revocation::PasswordDate;
-use passquorum_domain::authentication::session::{CookieId, StoredCookie};
+use passquorum_domain::authentication::session::{CookieId, SessionId, StoredCookie};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use passquorum_domain::policy::workflow::NotificationEvent;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::allowance::{AllowanceBatch, UserAllowance};
 use passquorum_domain::state::approval::ApprovalChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::bulk_task::BulkStep;
-use passquorum_domain::state::command::{Action, AdmitNode, Command, NewWraps, PromisedEmails, TrustChange};
+use passquorum_domain::state::command::{
+    self, Action, AdmitNode, Command, NewWraps, PromisedEmails, TrustChange,
+};
 use passquorum_domain::state::contact::{ContactChange, ContactNotice, RecordedContact};
 use passquorum_domain::state::controllers::DomainStatus;
 use passquorum_domain::state::daily_task::DailyTask;
@@ -152,6 +155,7 @@ impl Draw<'_> {
                 connection: self.connection(),
                 status: self.maybe(JsonDocument(DomainStatus::unknown(self.group()))),
             },
+            3 * Sequence(Box::new(JsonDocument(self.sequence()))),
             4 * Drill(one_of!(self, DrillStep:
                 BeginWatch { id: self.id(WatchId), entrances: self.pick(&[0, 2]) },
                 Write { id: self.id(WatchId), number: self.pick(&[0, 1, 9, u32::MAX]) },
@@ -314,6 +318,20 @@ impl Draw<'_> {
             life: self.span(),
         };
         self.pick(&[open, Action::CloseTicket { ticket, result: TicketResult::Done }])
+    }
+
+    fn sequence(&self) -> command::Sequence {
+        let (subject, ticket) = (self.user(), self.id(TicketId));
+        let keys = command::RunKeys { subject, sessions: [SessionId(subject); 2], ticket, at: self.at };
+        let premises = [self.state.premise(keys), RealmState::default().premise(keys)];
+        let step = |action| command::SequenceStep {
+            request: RequestId::internal(self.at, self.id(|id| id)),
+            actor: Actor::Realm,
+            detail: None,
+            action,
+        };
+        let steps = vec![step(Action::RevokeProofs { subject, by: None }), step(self.ticket_step())];
+        command::Sequence { premise: self.maybe(self.pick(&premises)), steps }
     }
 
     fn promised_emails(&self) -> PromisedEmails {

@@ -14,10 +14,6 @@ use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::health_report::UserSuccess;
 use passquorum_domain::types::outcome_streak::UserFailure;
 
-fn has_proof(run_config: &RunConfig, progress: &RunProgress) -> bool {
-    run_config.is_authenticated(progress) || progress.activity_state.passed_methods != 0
-}
-
 fn reset_step(run_config: &RunConfig, progress: &RunProgress) -> Option<&'static str> {
     run_config
         .current_activity(progress)
@@ -27,7 +23,7 @@ fn reset_step(run_config: &RunConfig, progress: &RunProgress) -> Option<&'static
 
 pub(super) fn record_failure(app: &App, run_config: &RunConfig, progress: &RunProgress, error: &AppError) {
     let Some(step) = reset_step(run_config, progress).filter(|_| outcomes::counts(error)) else { return };
-    let (has_proof, now) = (has_proof(run_config, progress), app.ports.now());
+    let (has_proof, now) = (run_config.has_proof(progress), app.ports.now());
     let user = if let RunSubject::User { user, .. } = &progress.subject { Some(user) } else { None };
     if has_proof {
         let finding = outcomes::step_finding(&app.ports, step, user, error);
@@ -64,7 +60,7 @@ pub(super) fn record_submission(
             error,
         ),
         NextStep::Advance(_) | NextStep::End(_)
-            if has_proof(run_config, updated) || updated.outcome.is_some() =>
+            if run_config.has_proof(updated) || updated.outcome.is_some() =>
         {
             record_success(app, visitor, run_config, progress, updated)
         }

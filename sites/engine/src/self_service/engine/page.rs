@@ -1,10 +1,11 @@
 //! Builds the page of a run's present step, or its last page.
 
-use super::Engine;
+use super::{Engine, own_state};
 use crate::app::App;
 use crate::error::AppError;
 use crate::offline;
 use crate::offline::spelling::SpelledResponse;
+use crate::ports::request_state;
 use crate::run::{self, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
 use crate::self_service::outcome::{EndPage, RetryForm};
 use crate::self_service::run_page::{PageContent, ProofKind, RunPage, TimeLeft, progress_bar};
@@ -25,6 +26,7 @@ impl Engine {
     async fn read_page_state(
         &self,
         progress: &RunProgress,
+        is_browser: bool,
     ) -> Result<(Arc<RealmState>, Consistency), AppError> {
         let local = self.0.ports.consensus.local_state();
         let has_workflow = progress
@@ -34,6 +36,10 @@ impl Engine {
         let shows_results = progress.delivered.is_some() || progress.offline.is_some();
         if progress.outcome.is_some() && has_workflow && !shows_results {
             return Ok((local, Consistency::Local));
+        }
+        if let Some(state) = own_state::for_page(&self.0, progress).filter(|_| is_browser) {
+            request_state::assume(Arc::clone(&state));
+            return Ok((state, Consistency::Local));
         }
         match self.read_state(progress).await {
             Ok(state) => Ok((state, Consistency::Linearizable)),
@@ -50,7 +56,7 @@ impl Engine {
         language: Option<Language>,
         form: Option<&FormData>,
     ) -> Result<Box<CurrentStep>, AppError> {
-        let (state, consistency) = self.read_page_state(progress).await?;
+        let (state, consistency) = self.read_page_state(progress, !visitor.is_program()).await?;
         let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
         let texts = self.texts_in(run_config.language());
         let rejected_form = progress.activity_state.rejected_form.as_ref();
@@ -70,7 +76,12 @@ impl Engine {
                     form.or(last_input.as_ref()),
                     &texts,
                 );
-                let form = self.with_timing_guard(&run_config, progress, render).await;
+                let form = if !visitor.is_program() && own_state::is_same_for_everybody(&run_config, progress)
+                {
+                    render.await
+                } else {
+                    self.with_timing_guard(&run_config, progress, render).await
+                };
                 let form = form.inspect_err(|error| {
                     super::outcome::record_failure(&self.0, &run_config, progress, error)
                 });

@@ -6,7 +6,6 @@ use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::first_password::{self, NewAccount};
 use crate::locale::{MessageKey, Texts, text};
-use crate::outcomes;
 use crate::run::{self, ProofBasis, RunProgress, RunSubject, WorkflowRevision, after_link, plan_steps};
 use crate::self_service::admission::check_start_limit;
 use crate::self_service::tasks::{RequestedTask, find_offering_policy};
@@ -15,6 +14,8 @@ use crate::users::UserMatch;
 use crate::users::standing::{self, ServingPolicy};
 use crate::visitor::Visitor;
 use crate::visitor::origin::VisitorOrigin;
+use crate::{outcomes, request_log};
+use futures::future::poll_immediate;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ClientController, LoginName, UserRef};
@@ -25,6 +26,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
+use tracing::Instrument as _;
 use uuid::Uuid;
 
 /// The user for whom a visitor starts a run.
@@ -61,7 +63,7 @@ pub(super) async fn begin_run(
     let location = requested.visitor.location(&app.ports, config);
     // Before the name is looked up, so that every name gets this refusal.
     if task.is_closed_to_all(config, location) {
-        audit_not_served(app, origin, name, NotServedReason::TaskClosedOutside).await?;
+        audit_not_served(app, origin, name, NotServedReason::TaskClosedOutside).await;
         return Err(AppError::excused(MessageKey("task-inside-only")));
     }
     let is_reset = matches!(task, RequestedTask::Kind(WorkflowKind::ForgotPassword));
@@ -80,13 +82,9 @@ pub(super) async fn begin_run(
         });
     }
     let (policy, workflow, subject) = match resolved? {
-        Ok(resolved) => {
-            // As many round trips as the audit of an unknown name. Far from the quorum the time grid would not hide the difference.
-            ports.current_state().await?;
-            resolved
-        }
+        Ok(resolved) => resolved,
         Err(reason) => {
-            audit_not_served(app, origin, name, reason).await?;
+            audit_not_served(app, origin, name, reason).await;
             let decoy = users::DecoyUser::new(ports, config, name)?;
             let serving = config.policies.iter().filter(|policy| policy.has_allowed_scope());
             let decoy_workflow = decoy.policies().chain(serving).find_map(|policy| {
@@ -230,12 +228,18 @@ pub(crate) async fn resolve_user<'c>(
     Ok(Ok((policy, workflow, RunSubject::User { user: matched.record.user.clone(), hash, basis })))
 }
 
-async fn audit_not_served(
-    app: &App,
-    origin: VisitorOrigin,
-    name: &LoginName,
-    reason: NotServedReason,
-) -> Result<(), AppError> {
-    let note = format!("{}: {}", AuditNote::sign_in(name, origin), reason.as_str());
-    app.ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
+/// Does not wait for the commit. Far from the quorum, the time grid would not hide that a known name needs none.
+async fn audit_not_served(app: &App, origin: VisitorOrigin, name: &LoginName, reason: NotServedReason) {
+    let (ports, note) =
+        (app.ports.clone(), format!("{}: {}", AuditNote::sign_in(name, origin), reason.as_str()));
+    let mut commit = Box::pin(async move {
+        let event = AuditEvent::NotServed(Site::SelfService);
+        if let Err(error) = ports.record_audit(Actor::Anonymous, event, None, &note).await {
+            tracing::warn!(failure = %error, "could not record that a name was not served");
+        }
+    });
+    // The first poll proposes it, so it comes before the run's later records.
+    if poll_immediate(&mut commit).await.is_none() {
+        tokio::spawn(commit.instrument(request_log::current_span()));
+    }
 }

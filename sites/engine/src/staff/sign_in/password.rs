@@ -22,6 +22,7 @@ use crate::users::roles::GroupMember;
 use crate::users::{DirectoryMatch, UserMatch};
 use crate::visitor::session::SignInMethod;
 use crate::visitor::{FormData, Visitor};
+use futures::future::join;
 use passquorum_domain::authentication::method_attempt::{GuessableMethod, NameKeys};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
@@ -60,8 +61,8 @@ pub async fn sign_in(
 ) -> Result<SignInDecision, AppError> {
     let ports = &app.ports;
     let source = visitor.origin();
-    let source_count = limits::count_source(ports, source).await?;
-    let config = ports.current_config().await?;
+    let (source_count, config) = join(limits::count_source(ports, source), ports.current_config()).await;
+    let (source_count, config) = (source_count?, config?);
     let note = AuditNote::sign_in(name, source);
     let lookup = users::find_staff(ports, &config, name).await?;
     let matches = match lookup {
