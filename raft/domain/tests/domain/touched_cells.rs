@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-const CASES: u32 = 100;
+const CASES: u32 = 150;
 
 macro_rules! cell_kinds {
     (stay: $($stays:ident)*; are_removed: $($goes:ident)*;) => {

@@ -205,9 +205,7 @@ impl Draw<'_> {
     pub(super) fn trust_change(&self, subject: KeyedHash) -> TrustChange {
         let grant_step = || {
             one_of!(self, GrantStep:
-                Passcode(self.helpdesk_passcode()),
-                Link { link: self.link(), is_limited: self.flag() },
-                2 * Approval(self.approval_change(subject)),
+                4 * Passcode(self.helpdesk_passcode()), Link { link: self.link(), is_limited: self.flag() }, 2 * Approval(self.approval_change(subject)),
                 Call(self.call_step()),
             )
         };
