@@ -230,9 +230,9 @@ impl FileNotation {
                     (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", resolve_alias(field, alias))),
                     (ValueNotation::Alias, None) => return,
                     (ValueNotation::Secret, Some("kept")) => Ok("\"\"".to_owned()),
-                    (ValueNotation::Secret, input) => {
-                        Err(format!("unknown variant `{}`, expected `kept`", input.unwrap_or_default()))
-                    }
+                    (ValueNotation::Secret, _) => Err(format!(
+                        "{field}: a tree holds no secrets; write \"kept\", and enter the secret on the Admin site"
+                    )),
                     (ValueNotation::Time, Some(input)) => match input.parse::<Span>() {
                         Ok(span) => Ok(span.0.to_string()),
                         Err(error) => Err(format!("`{input}`: {error}")),

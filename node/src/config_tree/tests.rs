@@ -56,6 +56,17 @@ proptest! {
     }
 
     #[test]
+    fn a_webhook_of_another_realm_takes_the_secrets_of_its_namesake(mut config in arbitrary::config()) {
+        config.general.webhooks.truncate(1);
+        let mut other = config.without_webhook_paths();
+        for webhook in &mut other.general.webhooks {
+            webhook.id.0 = Uuid::from_u128(!webhook.id.0.as_u128());
+        }
+        let read = ConfigTree::from_config(&other, defaults()).unwrap().parse(&config, defaults());
+        prop_assert_eq!(read.map_err(|problems| TestCaseError::fail(problems.to_string()))?.config, config);
+    }
+
+    #[test]
     fn two_configurations_differ_exactly_when_they_are_not_the_same(
         one in arbitrary::config(),
         other in arbitrary::config(),
@@ -261,10 +272,11 @@ fn unknown_fields_and_wrong_types_report_their_line() {
         ["general.toml:3: webhooks: write this into a file of its own, webhooks.toml"]
     );
     let clear = edited("connections/corp.toml", "bind_password = \"kept\"", "bind_password = \"planted\"");
-    assert!(
-        problems(&clear)[0].starts_with("connections/corp.toml:15: unknown variant"),
-        "{:?}",
-        problems(&clear)
+    assert_eq!(
+        problems(&clear),
+        [
+            "connections/corp.toml:15: endpoint.ldaps.bind_password: a tree holds no secrets; write \"kept\", and enter the secret on the Admin site"
+        ]
     );
 }
 

@@ -44,31 +44,40 @@ impl TreeParser<'_> {
         }
         let WebhooksFile { webhooks: files } =
             self.read_file(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS_NOTATION)?;
+        let stored = &self.current.general.webhooks;
+        let ids: Vec<_> = files.iter().map(|file| file.id).collect();
         let mut webhooks = Vec::with_capacity(files.len());
-        for (index, file) in files.into_iter().enumerate() {
-            let id = file.id;
-            let stored = &self.current.general.webhooks;
-            let Some(url) = Webhook::resolve_redacted_url(stored, id, &file.url) else {
-                let field = format!("webhooks[{index}].url");
-                let message = format!("{field}: {}", Webhook::NO_STORED_URL_MESSAGE);
-                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
-                continue;
-            };
-            let mut webhook = Webhook { url, ..file };
-            if !webhook.adopt_secrets(stored) {
-                let Webhook { name, url, .. } = &webhook;
-                let missing =
-                    if Webhook::stored_secret(stored, id, url).is_none() { "secret" } else { "credential" };
-                let field = format!("webhooks[{index}].{missing}");
-                let message = format!(
-                    "{field}: the realm keeps no {missing} for the webhook {name} at {}; enter it on the Admin site or by \
-                     PUT /api/v1/webhooks/{id}, then export again",
-                    url.host()
-                );
-                self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
-                continue;
+        for (index, mut webhook) in files.into_iter().enumerate() {
+            // Another realm's tree has its own id for a webhook that was entered in both.
+            if stored.iter().all(|ours| ours.id != webhook.id)
+                && let Some(ours) =
+                    stored.iter().find(|ours| ours.name == webhook.name && !ids.contains(&ours.id))
+            {
+                webhook.id = ours.id;
             }
-            webhooks.push(webhook);
+            let missing = match Webhook::resolve_redacted_url(stored, webhook.id, &webhook.url) {
+                None => "url",
+                Some(url) => {
+                    webhook.url = url;
+                    if webhook.adopt_secrets(stored) {
+                        webhooks.push(webhook);
+                        continue;
+                    }
+                    if Webhook::stored_secret(stored, webhook.id, &webhook.url).is_none() {
+                        "secret"
+                    } else {
+                        "credential"
+                    }
+                }
+            };
+            let field = format!("webhooks[{index}].{missing}");
+            let message = format!(
+                "{field}: the realm keeps no {missing} for the webhook {} at {}; enter the webhook with this name and address on the \
+         realm's Admin site, then try again",
+                webhook.name,
+                webhook.url.host()
+            );
+            self.add_problem(WEBHOOKS_FILE, self.field_line(WEBHOOKS_FILE, &field), message);
         }
         Some(webhooks)
     }
