@@ -27,11 +27,16 @@ const UNSIGNED_MAX_VALUES: [(&str, u64); 5] =
 fn simplify_message(message: &str) -> String {
     let message = message.trim().replace('\n', ", ");
     let Some((found, expected)) = message.rsplit_once(", expected ") else { return message };
+    // The text may be a secret that was pasted into the wrong line.
+    let found = ["unknown variant", "invalid type: string", "invalid value: string"]
+        .into_iter()
+        .find(|kind| found.starts_with(kind))
+        .unwrap_or(found);
     match UNSIGNED_MAX_VALUES.iter().find(|(name, _)| *name == expected) {
         Some((_, max)) => {
             format!("{found}, expected a whole number from 0 to {max}, without quotation marks")
         }
-        None => message,
+        None => format!("{found}, expected {expected}"),
     }
 }
 

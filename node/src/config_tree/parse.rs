@@ -248,10 +248,23 @@ impl<'a> TreeParser<'a> {
                     Some(bind_password) => DirectoryEndpoint::Ldaps(LdapsSettings { bind_password, ..ldaps }),
                     None => {
                         let line = self.field_line(&path, "endpoint.ldaps.bind_password");
+                        let (alias, id) = (&file.alias, file.id);
+                        let advice = if self
+                            .current
+                            .connections
+                            .iter()
+                            .any(|ours| ours.alias.eq_ignore_ascii_case(alias) && ours.id != id)
+                        {
+                            format!(
+                                "its {alias} has another id. From another realm's tree, take parts with `config apply --only`"
+                            )
+                        } else {
+                            format!(
+                                "add it with `passquorum connection set --id {id} --domain {alias} --server URL …`, then try again"
+                            )
+                        };
                         let message = format!(
-                            "bind_password: the realm keeps no password for the connection {}; enter the connection \
-                             with `passquorum connection set --id {}`, then export again",
-                            file.id, file.id
+                            "bind_password: the realm keeps no password for the connection {id}; {advice}"
                         );
                         self.add_problem(&path, line, message);
                         continue;

@@ -245,9 +245,7 @@ fn unknown_fields_and_wrong_types_report_their_line() {
         messages[0].starts_with("general.toml:3: unknown field `colour`, expected one of `organisation`"),
         "{messages:?}"
     );
-    for (typed, found) in
-        [("\"many\"", "invalid type: string \"many\""), ("-1", "invalid value: integer `-1`")]
-    {
+    for (typed, found) in [("\"many\"", "invalid type: string"), ("-1", "invalid value: integer `-1`")] {
         let wrong = edited("general.toml", "threshold = 100", &format!("threshold = {typed}"));
         let expected = "expected a whole number from 0 to 4294967295, without quotation marks";
         assert_eq!(problems(&wrong), [format!("general.toml:10: {found}, {expected}")]);
@@ -271,6 +269,8 @@ fn unknown_fields_and_wrong_types_report_their_line() {
         problems(&elsewhere),
         ["general.toml:3: webhooks: write this into a file of its own, webhooks.toml"]
     );
+    let pasted = edited("general.toml", "session = \"15m\"", "session = \"15m\"\nleavers = \"planted\"");
+    assert!(!problems(&pasted).concat().contains("planted"), "{:?}", problems(&pasted));
     let clear = edited("connections/corp.toml", "bind_password = \"kept\"", "bind_password = \"planted\"");
     assert_eq!(
         problems(&clear),
@@ -299,6 +299,7 @@ fn invalid_value_is_reported_with_its_line() {
     let typed = edited("administrators.toml", "connection = \"CORP\"", "connection = \"Corp\"");
     assert!(typed.parse(&config(), defaults()).is_ok(), "an alias has no case");
     let fresh = edited("connections/corp.toml", "000000000001", "000000000002");
+    assert!(problems(&fresh)[0].ends_with("take parts with `config apply --only`"));
     assert!(
         problems(&fresh)[0]
             .starts_with("connections/corp.toml:15: bind_password: the realm keeps no password"),
