@@ -3076,10 +3076,11 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeBackupStatus'}}
         key_holder: {$ref: '#/components/schemas/NodeId', description: 'The node that has the private key, until an operator confirms a copy on its host.'}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
+    DrillReport: {type: object, description: 'What `realm drill --json` prints, up to 256 KiB.'}
     Drill:
       oneOf:
         - {type: object, additionalProperties: false, required: [event, drill], properties: {event: {const: begun}, drill: {$ref: '#/components/schemas/DrillName'}}}
-        - {type: object, additionalProperties: false, required: [event, drill, ok], properties: {event: {const: ended}, drill: {$ref: '#/components/schemas/DrillName'}, ok: {type: boolean}, report: {type: object, description: 'What `realm drill --json` prints, up to 256 KiB.'}, watch: {type: string, format: uuid, description: The watch that ends with this report.}}}
+        - {type: object, additionalProperties: false, required: [event, drill, ok], properties: {event: {const: ended}, drill: {$ref: '#/components/schemas/DrillName'}, ok: {type: boolean}, report: {$ref: '#/components/schemas/DrillReport'}, watch: {type: string, format: uuid, description: The watch that ends with this report.}}}
     Watch:
       type: object
       additionalProperties: false
