@@ -52,7 +52,7 @@ caught! {
     code_of_any_run: "code-in-its-run", 4949, "--unmixed";
     compare_only_index: "code-once-after-revert", 0;
     copy_skips_entry: "history-complete", 0, "--unmixed";
-    count_after_check: "guesses-bounded", 62, "--unmixed";
+    count_after_check: "guesses-bounded", 63, "--unmixed";
     demote_keeps_vote: "membership", 0;
     drop_ca_early: "mutual-trust", 0;
     endless_codes: "codes-bounded", 4949, "--unmixed";
@@ -61,7 +61,7 @@ caught! {
     forget_epoch_mark: "one-realm", 0;
     forget_newer_copy: "newer-copy-wins", 0;
     forget_passwords: "no-password-twice", 4949, "--unmixed";
-    go_on_after_refusal: "safeguards-hold", 3;
+    go_on_after_refusal: "safeguards-hold", 4;
     ignore_learner_role: "liveness", 12, "--unmixed";
     ignore_premise: "safeguards-hold", 3;
     ignore_recovered_learner: "one-realm", 0;
