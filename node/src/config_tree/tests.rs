@@ -269,8 +269,6 @@ fn unknown_fields_and_wrong_types_report_their_line() {
         problems(&elsewhere),
         ["general.toml:3: webhooks: write this into a file of its own, webhooks.toml"]
     );
-    let pasted = edited("general.toml", "session = \"15m\"", "session = \"15m\"\nleavers = \"planted\"");
-    assert!(!problems(&pasted).concat().contains("planted"), "{:?}", problems(&pasted));
     let clear = edited("connections/corp.toml", "bind_password = \"kept\"", "bind_password = \"planted\"");
     assert_eq!(
         problems(&clear),
@@ -278,6 +276,12 @@ fn unknown_fields_and_wrong_types_report_their_line() {
             "connections/corp.toml:15: endpoint.ldaps.bind_password: a tree holds no secrets; write \"kept\", and enter the secret on the Admin site"
         ]
     );
+}
+
+#[test]
+fn a_text_in_the_wrong_line_is_not_repeated() {
+    let pasted = edited("general.toml", "session = \"15m\"", "session = \"15m\"\nleavers = \"planted\"");
+    assert!(!problems(&pasted).concat().contains("planted"), "{:?}", problems(&pasted));
 }
 
 #[test]
