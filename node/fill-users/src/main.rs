@@ -120,7 +120,7 @@ impl UserGenerator {
             let added = self.env.clock.now();
             let content = credential_content::seal(&self.keyring, subject, id, name.to_owned(), secret);
             let content = content.map_err(|error| error.to_string())?;
-            let codes = random_hashes(codes);
+            let codes = random_hashes(codes).into();
             generated.push(Credential {
                 id,
                 kind,
@@ -143,7 +143,8 @@ impl UserGenerator {
                 StateCell::Credential(credential),
             )?;
         }
-        let record = PasswordRecord { latest: random_hashes(PASSWORD_HISTORY_LEN as usize), long: None };
+        let record =
+            PasswordRecord { latest: random_hashes(PASSWORD_HISTORY_LEN as usize).into(), long: None };
         Ok(state.restore_cell(CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record))?)
     }
 

@@ -7,6 +7,7 @@ pub mod credential;
 pub mod email_code;
 pub mod exchange;
 pub mod grant;
+pub mod hash_list;
 pub mod lockout;
 pub mod method_attempt;
 pub mod objection;

@@ -83,7 +83,7 @@ use crate::types::ids::{
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
-use cell_formats::{EMAIL_FORMAT, HAD_FACTOR_FORMAT, PASSCODE_FORMAT};
+use cell_formats::{CREDENTIAL_FORMAT, EMAIL_FORMAT, HAD_FACTOR_FORMAT, PASSCODE_FORMAT, PASSWORDS_FORMAT};
 use declaration::{cell, key, tables};
 use imbl::OrdMap;
 use passquorum_offline::keys::PublicKey;
@@ -275,11 +275,11 @@ tables! {
     tables per_user: true {
         /// What users have registered besides their profiles.
         credentials: Credential(user: KeyedHash, id: CredentialId) => Arc<Credential>,
-            cell!(Credential), [WithUser(|(user, _)| *user)], KeepIf(|credential, _| credential.codes.is_empty()),
+            CREDENTIAL_FORMAT, [WithUser(|(user, _)| *user)], KeepIf(|credential, _| credential.codes.is_empty()),
             index credentials_by_generation: indexes::GenerationCounts;
         /// What password policies need to know about earlier passwords.
         password_records: PasswordRecord(user: KeyedHash) => Arc<PasswordRecord>,
-            cell!(PasswordRecord), [Step(SweepStep::PasswordRecords), WithUser(|user| *user)], Keep;
+            PASSWORDS_FORMAT, [Step(SweepStep::PasswordRecords), WithUser(|user| *user)], Keep;
         /// The latest first.
         known_browsers: KnownBrowsers(user: KeyedHash) => Vec<KnownBrowser>,
             cell!(KnownBrowsers), [WithUser(|user| *user)], Keep;

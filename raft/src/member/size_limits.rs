@@ -150,7 +150,7 @@ mod tests {
             last_used: None,
             counter: 0,
             drift: 0,
-            codes: Vec::new(),
+            codes: Default::default(),
         };
         let add = |kind| Action::ChangeCredential {
             subject,

@@ -305,7 +305,7 @@ mod tests {
                 last_used: None,
                 counter: 0,
                 drift: 0,
-                codes: Vec::new(),
+                codes: Default::default(),
             };
             let newest = vec![KeyedHash([1; 32]), KeyedHash([2; 32])];
             let number = u64::from(user) * 2 + 2;

@@ -106,7 +106,7 @@ impl Reversion<'_> {
             last_used: None,
             counter: 0,
             drift: 0,
-            codes: (0..=LOST_CODE).map(|code| KeyedHash([code; 32])).collect(),
+            codes: (0..=LOST_CODE).map(|code| KeyedHash([code; 32])).collect::<Vec<_>>().into(),
         };
         self.commit("register codes", Action::AddCredential { subject: USER, credential }).await?;
         let mut earlier = Vec::from(foreign_positions());

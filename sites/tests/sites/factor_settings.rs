@@ -205,7 +205,7 @@ fn new_passkey(world: &World) -> Credential {
         last_used: None,
         counter: 0,
         drift: 0,
-        codes: Vec::new(),
+        codes: Default::default(),
     }
 }
 

@@ -3,12 +3,12 @@
 //! Credentials are in the replicated state, not in the directory, because using one changes it: the cluster decides
 //! which run gets a code. Secrets and names are sealed, and recovery codes are keyed hashes.
 
+use super::hash_list::HashList;
 use crate::types::ids::{CredentialId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use subtle::ConstantTimeEq as _;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -67,7 +67,7 @@ pub struct Credential {
     /// By how many time steps an app's clock was ahead at its last use.
     pub drift: i8,
     /// Keyed hashes of the recovery codes that are left.
-    pub codes: Vec<KeyedHash>,
+    pub codes: HashList<16>,
 }
 
 /// A use of a credential that a node has checked.
@@ -113,7 +113,7 @@ impl Credential {
     /// Whether this recovery code is left. Compares in constant time.
     #[must_use]
     pub fn has_code(&self, code: KeyedHash) -> bool {
-        self.codes.iter().fold(false, |found, stored| found | bool::from(stored.0.ct_eq(&code.0)))
+        self.codes.position(code).is_some()
     }
 
     /// The credential after a use. `None` if that code or signature was used before, or belongs to another kind.
@@ -129,7 +129,7 @@ impl Credential {
                 next.counter = counter.into();
             }
             (CredentialKind::RecoveryCodes, CredentialUse::RecoveryCode(code)) if self.has_code(code) => {
-                next.codes.retain(|stored| *stored != code);
+                next.codes = self.codes.without(code);
             }
             (CredentialKind::Phone | CredentialKind::PrivateAddress, CredentialUse::Message) => {}
             _ => return None,

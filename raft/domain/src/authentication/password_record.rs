@@ -1,17 +1,17 @@
 //! What the realm remembers of the passwords that a user has set at the sites, if a password policy needs it.
 
+use super::hash_list::HashList;
 use crate::authentication::secret::Password;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 use argon2::{Algorithm, Argon2, Params, Version};
 use serde::{Deserialize, Serialize};
-use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PasswordRecord {
     /// Keyed hashes of the [`stretch_password`] passwords, the latest first.
-    pub latest: Vec<KeyedHash>,
+    pub latest: HashList<8>,
     /// Set if the latest password was long enough for a longer age.
     pub long: Option<LongPassword>,
 }
@@ -31,8 +31,7 @@ impl PasswordRecord {
     /// How many passwords ago the user had this one: 1 is the latest.
     #[must_use]
     pub fn history_position(&self, password: KeyedHash) -> Option<u32> {
-        let is_match = |earlier: &KeyedHash| bool::from(earlier.0.ct_eq(&password.0));
-        (1..).zip(&self.latest).filter(|(_, earlier)| is_match(earlier)).map(|(position, _)| position).min()
+        u32::try_from(self.latest.position(password)? + 1).ok()
     }
 
     /// The length that the password set at this time is known to have.

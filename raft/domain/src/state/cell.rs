@@ -14,7 +14,7 @@ use crate::authentication::method_attempt::{
 };
 use crate::authentication::objection::ObjectionRecord;
 use crate::authentication::passcode::Passcode;
-use crate::authentication::password_record::PasswordRecord;
+use crate::authentication::password_record::{LongPassword, PasswordRecord};
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::{RealmConfig, RetentionHold};
@@ -276,6 +276,9 @@ pub enum StateCell {
     DirectoryCheck(DirectoryCheck),
     DrillWatch(DrillWatch),
     DrillReport(Blob),
+    /// A set of recovery codes without them, and their short hashes.
+    ShortCodes(Credential, Blob),
+    ShortPasswords(Blob, Option<LongPassword>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

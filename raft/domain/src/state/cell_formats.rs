@@ -3,7 +3,10 @@
 use super::declaration::cell;
 use super::table::{CellContent, CellFormat, Slot};
 use super::{RealmCounters, StateCell};
+use crate::authentication::credential::Credential;
+use crate::authentication::hash_list::HashList;
 use crate::authentication::passcode::Passcode;
+use crate::authentication::password_record::PasswordRecord;
 use crate::email::QueuedEmail;
 use crate::state::ca_rotation::RealmCas;
 use crate::types::document::JsonDocument;
@@ -43,6 +46,36 @@ pub(super) const PASSCODE_FORMAT: CellFormat<Passcode> = CellFormat {
         passcode => StateCell::PasscodeDocument(JsonDocument(passcode)),
     },
     ..cell!(Passcode | PasscodeDocument)
+};
+
+pub(super) const CREDENTIAL_FORMAT: CellFormat<Arc<Credential>> = CellFormat {
+    write: |credential| match (Credential::clone(credential), credential.codes.short_bytes()) {
+        (credential, None) => StateCell::Credential(credential),
+        (credential, Some(codes)) => {
+            StateCell::ShortCodes(Credential { codes: HashList::default(), ..credential }, codes)
+        }
+    },
+    read: |cell| match cell {
+        StateCell::Credential(credential) => Some(Arc::new(credential)),
+        StateCell::ShortCodes(rest, codes) => {
+            Some(Arc::new(Credential { codes: HashList::from_short_bytes(&codes)?, ..rest }))
+        }
+        _ => None,
+    },
+};
+
+pub(super) const PASSWORDS_FORMAT: CellFormat<Arc<PasswordRecord>> = CellFormat {
+    write: |record| match record.latest.short_bytes() {
+        None => StateCell::PasswordRecord(PasswordRecord::clone(record)),
+        Some(latest) => StateCell::ShortPasswords(latest, record.long),
+    },
+    read: |cell| match cell {
+        StateCell::PasswordRecord(record) => Some(Arc::new(record)),
+        StateCell::ShortPasswords(latest, long) => {
+            Some(Arc::new(PasswordRecord { latest: HashList::from_short_bytes(&latest)?, long }))
+        }
+        _ => None,
+    },
 };
 
 pub(super) const HAD_FACTOR_FORMAT: CellFormat<()> = CellFormat {

@@ -105,7 +105,7 @@ fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
         last_used: None,
         counter: 7,
         drift: 0,
-        codes: Vec::new(),
+        codes: Default::default(),
     };
     realm.apply(0, Action::AddCredential { subject: user(1), credential: credential.clone() }).unwrap();
     assert_eq!(realm.state.key_use_counts()[&0].to_reseal, 1);
@@ -134,7 +134,7 @@ fn stale_credentials_are_found_from_any_user_on_until_none_is_left() {
             last_used: None,
             counter: 0,
             drift: 0,
-            codes: Vec::new(),
+            codes: Default::default(),
         };
         realm.apply(0, Action::AddCredential { subject: user(number), credential }).unwrap();
     }
@@ -159,7 +159,7 @@ fn needless_earlier_passwords_go_in_parts_from_the_eighth_level_on() {
         for number in 0..10_005_u16 {
             let mut subject = user(0);
             subject.0[..2].copy_from_slice(&number.to_be_bytes());
-            let record = PasswordRecord { latest: vec![subject], long: None };
+            let record = PasswordRecord { latest: vec![subject].into(), long: None };
             state.restore_cell(CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record)).unwrap();
         }
         state.apply(command(9, START, Action::Sweep)).outcome.unwrap();

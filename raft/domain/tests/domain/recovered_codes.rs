@@ -2,11 +2,11 @@
 
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
-use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::{FirstNode, NewEpoch, RecoveryCodeHandling};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::state::recovered_codes::{CodeReview, CodeStatus, LostPeriod};
+use passquorum_domain::state::{RealmState, StateCell};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, NodeId};
@@ -33,7 +33,7 @@ fn add(subject: u8, kind: CredentialKind) -> Action {
         last_used: None,
         counter: 0,
         drift: 0,
-        codes,
+        codes: codes.into(),
     };
     Action::AddCredential { subject: user(subject), credential }
 }
@@ -147,4 +147,41 @@ fn at_the_floor_codes_are_void_unless_they_are_kept_and_no_new_cell_is_written()
         assert_eq!(state.audit().filter(|record| record.detail.is_some()).count(), usize::from(is_kept));
     }
     assert_eq!(Action::ReviewRecoveryCodes(Vec::new()).required_level(), FeatureLevel::TWELFTH);
+}
+
+#[test]
+fn hashes_are_short_from_level_12_on_and_whole_ones_still_match() {
+    let remember = |password| Action::RememberPasswords {
+        subject: user(1),
+        newest: vec![user(password)],
+        keep: 24,
+        long: None,
+    };
+    let short_cells = |state: &RealmState| {
+        let is_short =
+            |cell: &StateCell| matches!(cell, StateCell::ShortCodes(..) | StateCell::ShortPasswords(..));
+        state.cell_keys().filter_map(|key| state.cell(&key)).filter(is_short).count()
+    };
+    let mut state = realm(FeatureLevel::ELEVENTH);
+    act(&mut state, remember(5)).unwrap();
+    let (from, to) = (state.level(), FeatureLevel::TWELFTH);
+    act(&mut state, Action::RaiseLevel { from, to, confirmed_nodes: vec![NodeId(1)] }).unwrap();
+    assert_eq!(short_cells(&state), 0);
+    act(&mut state, remember(6)).unwrap();
+    act(&mut state, add(3, CredentialKind::RecoveryCodes)).unwrap();
+    assert_eq!(short_cells(&state), 2);
+
+    let mut loaded = RealmState::default();
+    state.cell_keys().for_each(|key| loaded.restore_cell(key.clone(), state.cell(&key).unwrap()).unwrap());
+    assert_eq!(loaded, state);
+    let record = state.password_record(user(1)).unwrap();
+    assert_eq!([6, 5, 7].map(|password| record.history_position(user(password))), [Some(1), Some(2), None]);
+    for subject in [user(1), user(3)] {
+        let spend = |code| Action::UseCredential {
+            subject,
+            id: CODES,
+            used: CredentialUse::RecoveryCode(user(code)),
+        };
+        assert_eq!([7, 8, 8, 9].map(|code| act(&mut state, spend(code)).is_ok()), [false, true, false, true]);
+    }
 }

@@ -47,8 +47,16 @@ pub(super) async fn add<T: Serialize>(
     let subject = claim.subject;
     let id = claim.new_credential_id()?;
     let content = credential_content::seal(&*ports.vault, subject, id, name, secret)?;
-    let credential =
-        Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
+    let credential = Credential {
+        id,
+        kind,
+        content,
+        added: ports.now(),
+        last_used: None,
+        counter,
+        drift,
+        codes: codes.into(),
+    };
     let user = claim.user.ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
     identity::reserve_key(ports, claim.config, user, subject).await?;
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));

@@ -63,7 +63,7 @@ pub(crate) async fn store_private_address(world: &World, name: &str, address: &s
         last_used: None,
         counter: 0,
         drift: 0,
-        codes: Vec::new(),
+        codes: Default::default(),
     };
     world.ports().commit(Actor::Realm, Action::AddCredential { subject, credential }).await.unwrap();
 }

@@ -98,7 +98,7 @@ fn a_backup_gives_the_state_and_the_realm_key_back() {
 fn a_check_counts_the_cells_of_users_and_keeps_none() {
     let mut world = world();
     let without_users = world.state.clone();
-    let record = PasswordRecord { latest: vec![KeyedHash([2; 32])], long: None };
+    let record = PasswordRecord { latest: vec![KeyedHash([2; 32])].into(), long: None };
     world
         .state
         .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), StateCell::PasswordRecord(record))

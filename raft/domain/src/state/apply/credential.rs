@@ -127,7 +127,7 @@ impl ApplyContext<'_> {
     pub(super) fn add_credential(
         &mut self,
         subject: KeyedHash,
-        credential: Credential,
+        mut credential: Credential,
         run: Option<SessionId>,
     ) -> CommandOutcome {
         let Credential { id, kind, .. } = credential;
@@ -150,6 +150,9 @@ impl ApplyContext<'_> {
                 // A replacement is no loss of trust.
                 self.delete_credential(subject, replaced)?;
             }
+        }
+        if self.state.level >= FeatureLevel::TWELFTH {
+            credential.codes = credential.codes.shortened();
         }
         self.put_credential(subject, credential);
         if kind != CredentialKind::PrivateAddress {

@@ -1,6 +1,7 @@
 //! What the state keeps for password policies: the users' earlier passwords, and the status of the domain controllers.
 
 use super::ApplyContext;
+use crate::authentication::hash_list::HashList;
 use crate::authentication::password_record::{LongPassword, PasswordRecord};
 use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
@@ -49,14 +50,12 @@ impl ApplyContext<'_> {
             *self.state.edit().domain_history_since() = Some(self.at);
         }
         let earlier = self.state.edit().password_records().remove(&subject).unwrap_or_default();
-        let mut latest = Vec::new();
-        for password in newest.into_iter().chain(earlier.latest.iter().copied()) {
-            if latest.len() < keep.min(PasswordRecord::MAX_PASSWORDS) as usize && !latest.contains(&password)
-            {
-                latest.push(password);
-            }
-        }
-        latest.shrink_to_fit();
+        let (newest, limit) = (HashList::from(newest), keep.min(PasswordRecord::MAX_PASSWORDS) as usize);
+        let latest = if self.state.level >= FeatureLevel::TWELFTH {
+            newest.shortened().followed_by(&earlier.latest.shortened(), limit)
+        } else {
+            newest.followed_by(&earlier.latest, limit)
+        };
         if !latest.is_empty() || long.is_some() {
             self.state.edit().password_records().insert(subject, Arc::new(PasswordRecord { latest, long }));
         }

@@ -72,7 +72,7 @@ impl ApplyContext<'_> {
     fn void_recovery_codes(&mut self, subject: KeyedHash) {
         let sets = self.state.credentials(subject).filter(|credential| !credential.codes.is_empty());
         for set in sets.cloned().collect::<Vec<_>>() {
-            self.put_credential(subject, Credential { codes: Vec::new(), ..set });
+            self.put_credential(subject, Credential { codes: Default::default(), ..set });
         }
         self.state.edit().recovered_codes().remove(&subject);
         if self.state.judges_recovery_codes()

@@ -422,7 +422,8 @@ impl Draw<'_> {
             last_used: None,
             counter: 0,
             drift: 0,
-            codes: if kind == CredentialKind::RecoveryCodes { vec![self.secret()] } else { Vec::new() },
+            codes: if kind == CredentialKind::RecoveryCodes { vec![self.secret()] } else { Vec::new() }
+                .into(),
         }
     }
 }

@@ -191,7 +191,7 @@ impl<'a> SampleHistory<'a> {
         let id = CredentialId(random_uuid(&SystemEntropy));
         let content = credential_content::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
         let count = if kind == CredentialKind::RecoveryCodes { Credential::RECOVERY_CODE_COUNT } else { 0 };
-        let codes = (0..count).map(|_| KeyedHash(self.rng.random())).collect();
+        let codes = (0..count).map(|_| KeyedHash(self.rng.random())).collect::<Vec<_>>().into();
         let credential = Credential {
             id,
             kind,
