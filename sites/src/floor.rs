@@ -5,8 +5,7 @@ use crate::headers;
 use crate::page_error::PageError;
 use crate::{static_files, view};
 use axum::Router;
-use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state};
+use axum::extract::Request;
 use axum::response::{IntoResponse as _, Response};
 use http::{Method, StatusCode};
 use passquorum_domain::ports::Consensus;
@@ -16,6 +15,7 @@ use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::MessageKey;
 use passquorum_sites_engine::ports::{Ports, SiteSettings};
+use std::ops::ControlFlow;
 use std::sync::Arc;
 use tower::ServiceExt as _;
 
@@ -43,20 +43,20 @@ impl FloorGate {
         Self { consensus, pages: headers::with_middleware(pages, app) }
     }
 
-    pub fn guard(&self, router: Router) -> Router {
-        router.layer(from_fn_with_state(self.clone(), refuse_below_floor))
-    }
-}
-
-async fn refuse_below_floor(State(gate): State<FloorGate>, request: Request, next: Next) -> Response {
-    let path = request.uri().path();
-    if !gate.consensus.local_state().is_below_floor() || is_open(request.method(), path) {
-        next.run(request).await
-    } else if path.starts_with("/api/") {
-        let detail = "the realm is below the lowest feature level at which this release serves";
-        ApiError { status: STATUS, ..ApiError::new(ErrorCode::UpgradeUnfinished, detail) }.into_response()
-    } else {
-        gate.pages.oneshot(request).await.into_response()
+    /// The refusal, or else the request.
+    pub async fn check(&self, request: Request) -> ControlFlow<Response, Request> {
+        let path = request.uri().path();
+        if !self.consensus.local_state().is_below_floor() || is_open(request.method(), path) {
+            ControlFlow::Continue(request)
+        } else if path.starts_with("/api/") {
+            let detail = "the realm is below the lowest feature level at which this release serves";
+            ControlFlow::Break(
+                ApiError { status: STATUS, ..ApiError::new(ErrorCode::UpgradeUnfinished, detail) }
+                    .into_response(),
+            )
+        } else {
+            ControlFlow::Break(Box::pin(self.pages.clone().oneshot(request)).await.into_response())
+        }
     }
 }
 

@@ -4,8 +4,7 @@
 //! Times count ticks of a second, so that a host that was frozen blames no balancer.
 
 use crate::config::IpNetwork;
-use axum::extract::{Request, State};
-use axum::middleware::Next;
+use axum::extract::Request;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::ports::Consensus;
@@ -134,16 +133,16 @@ fn untrusted_finding(address: IpAddr) -> Finding {
     Finding::new(FindingCode::UntrustedProxy, what, remedy)
 }
 
-/// The middleware for the node's ports.
-pub(crate) async fn observe(
-    State(watch): State<Arc<BalancerWatch>>,
+/// Watches one request while `answer` serves it.
+pub(crate) async fn observe<F: Future<Output = Response>>(
+    watch: &BalancerWatch,
     request: Request,
-    next: Next,
+    answer: impl FnOnce(Request) -> F,
 ) -> Response {
     let peer = request.extensions().get::<PeerAddress>().map(|peer| peer.0.to_canonical());
     let is_check = request.uri().path() == "/ready";
     let is_forwarded = request.headers().contains_key("x-forwarded-for");
-    let response = next.run(request).await;
+    let response = answer(request).await;
     if let Some(peer) = peer {
         // A visitor's request for /ready is no check by the proxy.
         watch.record_request(peer, is_check && !is_forwarded);

@@ -5,6 +5,7 @@
 mod components;
 mod leader_tasks;
 mod member;
+mod middleware;
 
 pub use member::start_cluster;
 
@@ -19,7 +20,7 @@ use crate::host::pid_file::{PidFile, PidFileError};
 use crate::host::shutdown::{self, ShutdownTrigger};
 use crate::http::connection_limiter::ConnectionLimiter;
 use crate::http::listener::PortProtocol;
-use crate::http::{admin_socket, balancers, listener};
+use crate::http::{admin_socket, listener};
 use crate::keys::certifier::RealmCertifier;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, KeysError, NodeKeys};
@@ -30,13 +31,13 @@ use crate::realm::admission::LearnerMembership;
 use crate::realm::test_copy;
 use crate::server::local_storage;
 use crate::server::systemd::{self, ProgressProbe};
+use crate::telemetry::audit_log;
 use crate::telemetry::health::HealthChecker;
 use crate::telemetry::instrumented::consensus::InstrumentedConsensus;
 use crate::telemetry::log::LogControl;
 use crate::telemetry::metrics::Metrics;
-use crate::telemetry::{audit_log, request_count};
 use arc_swap::ArcSwap;
-use axum::middleware::from_fn_with_state;
+
 use components::{NodeComponents, NodeRouters};
 use leader_tasks::Duties;
 use passquorum_ad_sync::mirror::MirrorStatus;
@@ -214,11 +215,11 @@ impl Node {
             tracing::warn!(problem, "site.trusted_proxies may trust more hosts than intended");
         }
         let limiter = ConnectionLimiter::new(config.site_connections, trusted, cluster.refusals());
-        let with_metrics =
-            |router| request_count::with_request_metrics(router, Arc::clone(&metrics), cluster.refusals());
-        let public = public.layer(from_fn_with_state(Arc::clone(&limiter.balancers), balancers::observe));
-        let public = mount_under_prefix(with_metrics(public), &config.site_url);
-        let local = with_metrics(local);
+        let wrap = |(router, gate)| {
+            let (metrics, balancers) = (Arc::clone(&metrics), Arc::clone(&limiter.balancers));
+            middleware::PortMiddleware { metrics, refusals: cluster.refusals(), balancers, gate }.wrap(router)
+        };
+        let (public, local) = (mount_under_prefix(wrap(public), &config.site_url), wrap(local));
 
         let (shutdown, stop) = shutdown::channel();
         let mut tasks = JoinSet::new();

@@ -4,14 +4,12 @@
 
 use crate::telemetry::metrics::Metrics;
 use crate::telemetry::otlp;
-use axum::Router;
-use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state};
+use axum::extract::Request;
 use axum::response::Response;
 use http::Method;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_raft::record_refusal;
-use std::sync::Arc;
+
 use tokio::time::Instant;
 use tracing::field::Empty;
 use tracing::{Instrument as _, Span};
@@ -19,31 +17,23 @@ use tracing::{Instrument as _, Span};
 /// These paths are requested every few seconds and would only fill the traces.
 const PROBE_PATHS: [&str; 3] = ["live", "ready", "metrics"];
 
-/// Adds the counter to a router.
-pub(crate) fn with_request_metrics(
-    router: Router,
-    metrics: Arc<Metrics>,
-    refusals: Arc<RefusalCounters>,
-) -> Router {
-    router.layer(from_fn_with_state((metrics, refusals), count_request))
-}
-
-async fn count_request(
-    State((metrics, refusals)): State<(Arc<Metrics>, Arc<RefusalCounters>)>,
+pub(crate) async fn count<F: Future<Output = Response>>(
+    metrics: &Metrics,
+    refusals: &RefusalCounters,
     request: Request,
-    next: Next,
+    answer: impl FnOnce(Request) -> F,
 ) -> Response {
     let site = site_label(request.uri().path());
     let span = request_span(request.method(), site);
     let started = Instant::now();
-    let response = next.run(request).instrument(span.clone()).await;
+    let response = answer(request).instrument(span.clone()).await;
     span.record("http.response.status_code", response.status().as_u16());
     if response.status().is_server_error() {
         span.record("error", response.status().as_str());
     }
     metrics.count_request(site, response.status(), started.elapsed());
     if let Some(limit) = response.extensions().get::<LimitKind>() {
-        record_refusal(&refusals, *limit);
+        record_refusal(refusals, *limit);
     }
     response
 }
@@ -96,6 +86,7 @@ mod tests {
     use crate::telemetry::health::HealthChecker;
     use crate::telemetry::metrics::gauges::ScrapeContext;
     use crate::telemetry::monitoring::{self, MonitoringState};
+    use axum::Router;
     use axum::body::Body;
     use axum::routing::get;
     use http_body_util::BodyExt as _;
@@ -103,6 +94,7 @@ mod tests {
     use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::time::Timestamp;
     use std::path::Path;
+    use std::sync::Arc;
     use tokio::sync::watch;
     use tower::ServiceExt as _;
 
@@ -138,10 +130,11 @@ mod tests {
             response
         });
         let router = Router::new().route("/refusing", refusing).merge(monitoring::router(scraped));
-        let router = with_request_metrics(router, metrics, refusals);
+
         let ask = async |path: &str| {
             let request = Request::get(path).body(Body::empty()).unwrap();
-            let body = router.clone().oneshot(request).await.unwrap().into_body();
+            let answer = async |request| router.clone().oneshot(request).await.unwrap();
+            let body = count(&metrics, &refusals, request, answer).await.into_body();
             String::from_utf8(body.collect().await.unwrap().to_bytes().to_vec()).unwrap()
         };
         for _ in 0..2 {

@@ -14,11 +14,12 @@ use axum::extract::State;
 use axum::response::Response;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::locale::MessageKey;
 use passquorum_sites_engine::self_service::tasks::ManagerTask;
+use std::sync::LazyLock;
 
 /// The icon of each tile, and the workflows that it can start: the first that is offered.
 const TILES: [(Icon, &[WorkflowKind]); 3] = [
@@ -44,10 +45,15 @@ struct HomePage {
     closed_tasks: Vec<String>,
 }
 
+fn steps(policy: &ManagementPolicy, kind: WorkflowKind) -> Option<&[Activity]> {
+    policy.workflow(kind).map(|workflow| &*workflow.activities)
+}
+
 /// The title of a workflow's tile, unless an administrator has named the workflow.
 fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
-    let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
-    defaults.iter().find(|built_in| {
+    static DEFAULTS: LazyLock<Vec<Workflow>> =
+        LazyLock::new(|| Workflow::defaults(|| WorkflowId(uuid::Uuid::nil())));
+    DEFAULTS.iter().find(|built_in| {
         (built_in.kind, &built_in.name, &built_in.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
     match workflow.kind {
@@ -106,9 +112,6 @@ pub(super) async fn show_home(
         }
         tiles.push((icon, task));
     }
-    let steps = |policy: &'_ ManagementPolicy, kind| {
-        policy.workflow(kind).map(|workflow| workflow.activities.clone())
-    };
     let is_duplicate = |workflow: &Workflow| {
         workflow.kind == WorkflowKind::ManageProfile
             && tile_title(workflow).is_some()

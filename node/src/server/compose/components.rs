@@ -70,8 +70,8 @@ pub(super) struct NodeComponents<'a> {
 /// The routes of the node's port and of its local socket.
 pub(super) struct NodeRouters {
     pub(super) health: Arc<HealthChecker>,
-    pub(super) public: Router,
-    pub(super) local: Router,
+    pub(super) public: (Router, Option<FloorGate>),
+    pub(super) local: (Router, Option<FloorGate>),
 }
 
 impl NodeComponents<'_> {
@@ -270,7 +270,11 @@ impl NodeComponents<'_> {
             history,
         };
         (
-            NodeRouters { health, public: gate.guard(public), local: gate.guard(all.merge(local)) },
+            NodeRouters {
+                health,
+                public: (public, Some(gate.clone())),
+                local: (all.merge(local), Some(gate)),
+            },
             leader_tasks,
         )
     }
@@ -292,12 +296,13 @@ impl NodeComponents<'_> {
         let metrics = monitoring::metrics_router(self.monitoring_state(&health));
         let mut public =
             health::probe_router(Arc::clone(&health)).merge(dmz::restrict_to_monitors(metrics, &ports));
+        let mut gate = None;
         if self.config.served_sites.contains(&ServedSite::SelfService) {
-            let gate = FloorGate::new(ports.clone(), self.site_settings());
-            let site = gate.guard(passquorum_sites::dmz_router(ports, self.site_settings(), gateway));
+            gate = Some(FloorGate::new(ports.clone(), self.site_settings()));
+            let site = passquorum_sites::dmz_router(ports, self.site_settings(), gateway);
             public = site.layer(from_fn(close_after_post)).merge(public);
         }
-        NodeRouters { health, public, local }
+        NodeRouters { health, public: (public, gate), local: (local, None) }
     }
 }
 
