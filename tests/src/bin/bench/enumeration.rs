@@ -8,6 +8,9 @@ use serde_json::json;
 use std::sync::{Arc, Mutex, PoisonError};
 use tokio::task::JoinSet;
 
+/// A name gets one message a minute.
+const MESSAGE_PAUSE: std::time::Duration = std::time::Duration::from_secs(61);
+
 /// Names that are tried, and what they have in common.
 struct Kind {
     label: String,
@@ -55,19 +58,24 @@ pub(crate) async fn run(site: Site, list: &str, rounds: Rounds, at_once: usize) 
         }
         Rounds::Methods(labels) => labels.into_iter().enumerate().map(|method| (1, Some(method))).collect(),
     };
+    let mut has_sent = false;
     for (number, method) in rounds {
+        if has_sent {
+            passquorum_tests::wait::last(MESSAGE_PAUSE).await;
+        }
         let mut attempts: Vec<Attempt> = kinds
             .iter()
             .flat_map(|kind| kind.names.iter().map(|name| (kind.label.clone(), name.clone())))
             .map(|(kind, name)| Attempt { kind, name, number, method: method.clone(), is_call })
             .collect();
         attempts.shuffle(&mut rand::rng());
-        round(&site, attempts, at_once).await?;
+        has_sent = round(&site, attempts, at_once).await?;
     }
     Ok(())
 }
 
-async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<(), Failure> {
+/// Returns whether a message was asked for.
+async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<bool, Failure> {
     let attempts = Arc::new(Mutex::new(attempts));
     let mut workers = JoinSet::new();
     for _ in 0..at_once {
@@ -75,20 +83,23 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
         let attempts = Arc::clone(&attempts);
         workers.spawn(async move {
             let next = || attempts.lock().unwrap_or_else(PoisonError::into_inner).pop();
+            let mut has_sent = false;
             while let Some(attempt) = next() {
                 let mut visitor = site.visitor()?;
                 walk(&mut visitor, &attempt).await?;
                 for exchange in visitor.exchanges() {
+                    has_sent |= exchange.step == "send";
                     println!("{}", line(&attempt, exchange));
                 }
             }
-            Ok::<_, Failure>(())
+            Ok::<_, Failure>(has_sent)
         });
     }
+    let mut has_sent = false;
     while let Some(worker) = workers.join_next().await {
-        worker??;
+        has_sent |= worker??;
     }
-    Ok(())
+    Ok(has_sent)
 }
 
 /// Goes as far through the workflow as a visitor can without knowing the answers.
