@@ -9,6 +9,7 @@ mod change;
 pub(crate) mod client_auth;
 pub(crate) mod client_certificate;
 mod clock;
+pub(crate) mod descriptor;
 mod dial;
 pub(crate) mod dns;
 mod entry;
@@ -21,6 +22,7 @@ mod paging;
 mod root_dse;
 mod scan;
 pub(crate) mod schema;
+pub(crate) mod shared_reads;
 pub(crate) mod tls;
 
 pub(crate) use change::AttributeChange;
@@ -31,15 +33,15 @@ use crate::connection::dns::DnsResolver;
 use crate::error::{LdapRequestError, from_refused_write};
 use ldap3::controls::{Control, PagedResults, RawControl};
 use ldap3::exop::PasswordModify;
-use ldap3::{Ldap, LdapError, LdapResult, Scope, SearchEntry, SearchOptions};
-use passquorum_containment::contain;
+use ldap3::{Ldap, LdapError, LdapResult, Scope, SearchOptions};
+
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName, ObjectGuid};
 use passquorum_domain::ports::DirectoryErrorKind;
 use root_dse::RootDseInfo;
 use rustls::ClientConfig;
 use schema::LdapSchema;
 use std::collections::HashSet;
-use std::io;
+
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -80,6 +82,8 @@ pub(crate) struct LdapConnection {
     is_reserved: Arc<AtomicBool>,
     /// The deadline of the request that uses it.
     deadline: Option<Instant>,
+    /// With the name of its controller.
+    shared: Option<(Arc<shared_reads::SharedReads>, Arc<str>)>,
 }
 
 impl LdapConnection {
@@ -112,6 +116,7 @@ impl LdapConnection {
             unbound.ldap.with_controls(password_policy_control());
         }
         let started = Instant::now();
+        log_request("bind");
         let result = unbound.ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await;
         let result = result.map_err(|_| unbound.unanswered("the bind", started))?;
         // After a reset, ppolicy accepts the bind and then refuses every request.
@@ -141,6 +146,7 @@ impl LdapConnection {
             schema: Arc::new(LdapSchema::ACTIVE_DIRECTORY),
             is_reserved: Arc::default(),
             deadline: None,
+            shared: None,
         }
     }
 
@@ -175,13 +181,14 @@ impl LdapConnection {
         password: &str,
     ) -> Result<(LdapResult, Self), LdapRequestError> {
         let mut ldap = connect(address, resolver, tls).await.map_err(|_| LdapRequestError::NotDone)?.ldap;
+        log_request("user's bind");
         match ldap
             .with_controls(self.policy_control())
             .with_timeout(RESPONSE_TIMEOUT)
             .simple_bind(name, password)
             .await
         {
-            Ok(result) => Ok((result, Self { ldap, ..self.clone() })),
+            Ok(result) => Ok((result, Self { ldap, shared: None, ..self.clone() })),
             Err(LdapError::OpSend { .. }) => Err(LdapRequestError::NotDone),
             Err(_) => Err(LdapRequestError::NoResponse),
         }
@@ -283,25 +290,29 @@ impl LdapConnection {
         limit: i32,
         controls: Vec<RawControl>,
     ) -> Result<Vec<LdapEntry>, LdapRequestError> {
-        let mut controls = controls;
-        if scope != Scope::Base && self.schema.kind.is_windows_domain() {
-            // Samba ignores the size limit of a search, but obeys that of a page.
-            controls.push(PagedResults { size: limit, cookie: Vec::new() }.into());
-        }
-        let mut ldap = self.ldap.clone();
-        ldap.with_controls(controls);
-        ldap.with_search_options(SearchOptions::new().sizelimit(limit));
-        let response = tokio::time::timeout(
-            self.response_timeout(),
-            collect_entries(&mut ldap, &self.schema, base, scope, filter, attributes, limit),
-        );
-        let Ok(Ok((entries, result))) = response.await else { return Err(LdapRequestError::NotDone) };
-        let is_full =
-            result.rc == SIZE_LIMIT_EXCEEDED && i32::try_from(entries.len()).is_ok_and(|n| n >= limit);
-        if result.rc != 0 && !is_full {
-            return Err(LdapRequestError::Refused(result));
-        }
-        Ok(entries)
+        let description = || format!("{:?}", (base, scope, filter, attributes, limit, &controls));
+        let search = async {
+            let mut controls = controls.clone();
+            if scope != Scope::Base && self.schema.kind.is_windows_domain() {
+                // Samba ignores the size limit of a search, but obeys that of a page.
+                controls.push(PagedResults { size: limit, cookie: Vec::new() }.into());
+            }
+            let mut ldap = self.ldap.clone();
+            ldap.with_controls(controls);
+            ldap.with_search_options(SearchOptions::new().sizelimit(limit));
+            let response = tokio::time::timeout(
+                self.response_timeout(),
+                collect_entries(&mut ldap, &self.schema, base, scope, filter, attributes, limit),
+            );
+            let Ok(Ok((entries, result))) = response.await else { return Err(LdapRequestError::NotDone) };
+            let is_full =
+                result.rc == SIZE_LIMIT_EXCEEDED && i32::try_from(entries.len()).is_ok_and(|n| n >= limit);
+            if result.rc != 0 && !is_full {
+                return Err(LdapRequestError::Refused(result));
+            }
+            Ok(entries)
+        };
+        self.search_once(description, Box::pin(search)).await
     }
 
     /// Modifies one object in one atomic step.
@@ -382,8 +393,13 @@ impl LdapConnection {
     /// A change is not sent when no time is left to wait for its answer.
     fn write_timeout(&self) -> Result<Duration, LdapRequestError> {
         let remaining = self.response_timeout();
+        log_request("change");
         if remaining.is_zero() { Err(LdapRequestError::NotDone) } else { Ok(remaining) }
     }
+}
+
+fn log_request(kind: &str) {
+    tracing::trace!(kind, "LDAP request");
 }
 
 fn password_policy_control() -> RawControl {
@@ -403,6 +419,7 @@ async fn collect_entries(
 ) -> Result<(Vec<LdapEntry>, LdapResult), LdapError> {
     let attributes: Vec<_> = attributes.iter().map(|name| schema.attribute_name(name)).collect();
     crate::metering::record_search();
+    log_request("search");
     let mut stream = ldap.streaming_search(base, scope, filter, attributes).await?;
     let mut entries = Vec::new();
     let mut references = 0;
@@ -411,11 +428,7 @@ async fn collect_entries(
         if item.is_ref() {
             references += 1;
         } else {
-            let read = contain(|| SearchEntry::construct(item));
-            let entry = LdapEntry(
-                read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?,
-                Arc::clone(schema),
-            );
+            let entry = LdapEntry::decode(item.0, schema).ok_or(LdapError::EndOfStream)?;
             total_bytes += entry.estimated_bytes();
             entries.push(entry);
         }

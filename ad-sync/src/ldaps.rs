@@ -5,14 +5,16 @@ mod checks;
 mod clock;
 pub mod controllers;
 mod logon_state;
-mod modify;
+
 mod probe;
 mod push;
 mod rights;
 pub(crate) mod service_account;
 mod setup;
 mod user_pages;
+mod user_requests;
 
+use crate::connection::shared_reads::{SharedReads, record_change};
 use crate::kinds::active_directory::{computers, foreign_members};
 use crate::ldaps::push::{ChangePusher, PushKind};
 use crate::pool::{
@@ -55,6 +57,7 @@ struct LdapsDirectory {
     connection: ConnectionId,
     base: DistinguishedName,
     attributes: ProfileAttributes,
+    shared_reads: Arc<SharedReads>,
     pool: Arc<LdapPool>,
     push_sites: Vec<AdSite>,
     pusher: Option<Arc<ChangePusher>>,
@@ -111,30 +114,28 @@ impl Directory for LdapsDirectory {
     }
 
     async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
-        self.pool
-            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
-                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                let manager = find::read_manager(self.dialect, &lease.connection, origin, user.guid).await?;
-                if manager.is_some()
-                    && self.dialect.may_write_own_attribute(&lease, user.guid, None, "manager").await?
-                {
-                    tracing::warn!(
-                        "a user can write their own attribute manager, so it is ignored; remove that right"
-                    );
-                    return Ok(None);
-                }
-                Ok(manager)
-            })
-            .await
+        self.read_shared("read user", user, |lease| async move {
+            let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+            let manager = find::read_manager(self.dialect, &lease.connection, origin, user.guid).await?;
+            if manager.is_some()
+                && self.dialect.may_write_own_attribute(&lease, user.guid, None, "manager").await?
+            {
+                tracing::warn!(
+                    "a user can write their own attribute manager, so it is ignored; remove that right"
+                );
+                return Ok(None);
+            }
+            Ok(manager)
+        })
+        .await
     }
 
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
-        self.pool
-            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
-                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::read_user(self.dialect, &lease.connection, origin, user.guid).await
-            })
-            .await
+        self.read_shared("read user", user, |lease| async move {
+            let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+            find::read_user(self.dialect, &lease.connection, origin, user.guid).await
+        })
+        .await
     }
 
     async fn read_attributes(
@@ -142,11 +143,10 @@ impl Directory for LdapsDirectory {
         user: &UserRef,
         requested: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
-        self.pool
-            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                find::read_attributes(&lease.connection, user.guid, requested).await
-            })
-            .await
+        self.read_shared("read attributes", user, |lease| async move {
+            find::read_attributes(&lease.connection, user.guid, requested).await
+        })
+        .await
     }
 
     async fn read_attribute_values(
@@ -154,11 +154,10 @@ impl Directory for LdapsDirectory {
         user: &UserRef,
         requested: &BTreeSet<AttributeName>,
     ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
-        self.pool
-            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                find::read_attribute_values(&lease.connection, user.guid, requested).await
-            })
-            .await
+        self.read_shared("read attributes", user, |lease| async move {
+            find::read_attribute_values(&lease.connection, user.guid, requested).await
+        })
+        .await
     }
 
     async fn read_memberships(
@@ -167,11 +166,10 @@ impl Directory for LdapsDirectory {
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, DirectoryError> {
-        self.pool
-            .run("read groups", ControllerPreference::Named(&user.user.dc), |lease| async move {
-                self.dialect.read_memberships(&lease.connection, user, groups, containers).await
-            })
-            .await
+        self.read_shared("read groups", &user.user, |lease| async move {
+            self.dialect.read_memberships(&lease.connection, user, groups, containers).await
+        })
+        .await
     }
 
     async fn search_objects(
@@ -224,7 +222,7 @@ impl Directory for LdapsDirectory {
         let request = |lease: ControllerLease<'_>| async move {
             foreign_members::read_security_ids(&lease.connection, user.guid).await
         };
-        self.pool.run("read groups", ControllerPreference::Named(&user.dc), request).await
+        self.read_shared("read groups", user, request).await
     }
 
     async fn find_missing(
@@ -277,11 +275,16 @@ impl Directory for LdapsDirectory {
         password: &Password,
     ) -> Result<PasswordCheck, DirectoryError> {
         let user = &user.user;
-        self.pool
-            .run(CHECK_PASSWORD, ControllerPreference::Named(&user.dc), |lease| async move {
+        let check = self
+            .read_shared(CHECK_PASSWORD, user, |lease| async move {
                 self.dialect.check_password(&lease, user.guid, password).await
             })
-            .await
+            .await;
+        // It may have locked the account.
+        if check != Ok(PasswordCheck::Right) {
+            record_change();
+        }
+        check
     }
 
     async fn reset_password(
@@ -344,12 +347,11 @@ impl Directory for LdapsDirectory {
     }
 
     async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights, DirectoryError> {
-        let dc = users.first().map_or("", |user| &user.dc);
-        self.pool
-            .run("read rights", ControllerPreference::Named(dc), |lease| async move {
-                self.dialect.missing_rights(&lease.connection, users).await
-            })
-            .await
+        let Some(first) = users.first() else { return Ok(MissingRights::new()) };
+        self.read_shared("read rights", first, |lease| async move {
+            self.dialect.missing_rights(&lease.connection, users).await
+        })
+        .await
     }
 
     async fn read_takeovers(&self, query: &TakeoverQuery) -> Result<Option<Takeovers>, DirectoryError> {
@@ -364,11 +366,10 @@ impl Directory for LdapsDirectory {
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        self.pool
-            .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.may_change_password(&lease.connection, user.guid).await
-            })
-            .await
+        self.read_shared("read rights", user, |lease| async move {
+            self.dialect.may_change_password(&lease.connection, user.guid).await
+        })
+        .await
     }
 
     async fn may_write_own_attribute(
@@ -381,33 +382,29 @@ impl Directory for LdapsDirectory {
             self.dialect.may_write_own_attribute(&lease, user.guid, password, attribute).await
         };
         let binds_as_user = password.is_some() && !self.dialect.schema().is_microsoft();
-        let operation = if binds_as_user { CHECK_PASSWORD } else { "read rights" };
-        self.pool.run(operation, ControllerPreference::Named(&user.dc), request).await
+        self.read_shared(if binds_as_user { CHECK_PASSWORD } else { "read rights" }, user, request).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
-        self.pool
-            .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.password_rules(&lease.connection, user.guid).await
-            })
-            .await
+        self.read_shared("read password rules", user, |lease| async move {
+            self.dialect.password_rules(&lease.connection, user.guid).await
+        })
+        .await
     }
 
     async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
-        self.pool
-            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
-                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                self.dialect.password_owner(&lease.connection, origin, user.guid).await
-            })
-            .await
+        self.read_shared("read user", user, |lease| async move {
+            let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+            self.dialect.password_owner(&lease.connection, origin, user.guid).await
+        })
+        .await
     }
 
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
-        self.pool
-            .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.password_ages(&lease.connection, user.guid).await
-            })
-            .await
+        self.read_shared("read password rules", user, |lease| async move {
+            self.dialect.password_ages(&lease.connection, user.guid).await
+        })
+        .await
     }
 
     async fn lockouts(&self) -> Result<Vec<LockoutPolicy>, DirectoryError> {
@@ -420,27 +417,24 @@ impl Directory for LdapsDirectory {
     }
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
-        self.pool
-            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.account_use(&lease.connection, user.guid).await
-            })
-            .await
+        self.read_shared("read attributes", user, |lease| async move {
+            self.dialect.account_use(&lease.connection, user.guid).await
+        })
+        .await
     }
 
     async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
-        self.pool
-            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
-                find::password_expiry(self.dialect, &lease.connection, user.guid).await
-            })
-            .await
+        self.read_shared("read attributes", user, |lease| async move {
+            find::password_expiry(self.dialect, &lease.connection, user.guid).await
+        })
+        .await
     }
 
     async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
-        self.pool
-            .run("read profile", ControllerPreference::Named(&user.dc), |lease| async move {
-                profile::read(&lease.connection, user.guid, &self.attributes).await
-            })
-            .await
+        self.read_shared("read profile", user, |lease| async move {
+            profile::read(&lease.connection, user.guid, &self.attributes).await
+        })
+        .await
     }
 
     async fn write_profile(

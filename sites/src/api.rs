@@ -39,6 +39,7 @@ mod passwords;
 mod personal_data;
 mod problem;
 mod profiles;
+pub mod progress;
 mod reports;
 pub mod request;
 mod rights;
@@ -70,8 +71,10 @@ use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::request_log;
 use passquorum_sites_engine::users::share_reads;
 use std::sync::Arc;
+use tracing::Instrument as _;
 
 pub use problem::ApiError;
 pub use routes::ROUTES;
@@ -119,6 +122,7 @@ pub(crate) fn guard_monitoring(monitoring: Router, ports: Ports, sources: Source
 
 /// What stands before the handler of one route. It is one layer, since each layer clones all inner ones for every request.
 struct RouteMiddleware {
+    path: &'static str,
     guard: auth::ApiGuard,
     app: App,
     limits: profiles::TaskLimits,
@@ -133,8 +137,14 @@ async fn run_middleware(
     middleware.body_limit.apply(&mut request);
     request.extensions_mut().insert(middleware.limits.clone());
     request.extensions_mut().insert(middleware.app.clone());
-    let wants_object = single_object::is_preferred(request.headers());
-    let response = share_reads(middleware.guard.handle(request, next)).await;
+    let span = request_log::api_span(middleware.path);
+    if single_object::is_preferred(request.headers(), progress::PREFERENCE) {
+        let ports = middleware.app.ports.clone();
+        let work = Box::pin(async move { middleware.guard.handle(request, next).await });
+        return Box::pin(progress::show(ports, work).instrument(span)).await;
+    }
+    let wants_object = single_object::is_preferred(request.headers(), "single-object");
+    let response = share_reads(middleware.guard.handle(request, next)).instrument(span).await;
     if wants_object { single_object::collect(response).await } else { response }
 }
 
@@ -156,7 +166,7 @@ pub(crate) fn router(app: &App) -> Router {
             let limits = limits.clone();
             let body_limit = DefaultBodyLimit::max(route.body_limit);
             let layer = from_fn_with_state(
-                Arc::new(RouteMiddleware { guard, app, limits, body_limit }),
+                Arc::new(RouteMiddleware { path: route.path, guard, app, limits, body_limit }),
                 run_middleware,
             );
             router.route(route.path, (route.handler)().route_layer(layer))

@@ -21,6 +21,7 @@ use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::app::source_limits::SourceLimitError;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{LanguagePreferences, Locale, MessageKey, text};
+use passquorum_sites_engine::ports::request_state;
 use passquorum_sites_engine::request_log;
 use passquorum_sites_engine::visitor::session::BrowserId;
 use tokio::time::Instant;
@@ -117,6 +118,11 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
                     &RequestContext { request_id, ..request_context.clone() },
                     &error,
                 ),
+                None if is_staff_page && request.method() == Method::GET => {
+                    request_state::read_once(Box::pin(run_logged(request, next)))
+                        .instrument(request_log::span(id))
+                        .await
+                }
                 None => run_logged(request, next).instrument(request_log::span(id)).await,
             }
         }

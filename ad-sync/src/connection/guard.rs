@@ -15,13 +15,14 @@ use std::io;
 use std::os::unix::net::UnixStream as StdUnixStream;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
-use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _, BufReader};
 use tokio::net::UnixStream;
 
 /// The largest answer. Samba accepts 16 MiB, and Windows sends less.
 pub(super) const MAX_RESPONSE_BYTES: usize = 16 * 1024 * 1024;
 /// The largest request. The library has the same limit, so no request reaches this one.
 pub(super) const MAX_REQUEST_BYTES: usize = 64 * 1024 * 1024;
+const BATCH_BYTES: usize = 32 * 1024;
 /// The guard gives up on a side that reads nothing for this long.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -105,11 +106,14 @@ async fn relay_requests(
     Ok(())
 }
 
+/// Passes entries on in batches, each of which ends with a final answer at the latest.
 async fn relay_responses(
-    mut controller: impl AsyncRead + Unpin,
+    controller: impl AsyncRead + Unpin,
     mut library: impl AsyncWrite + Unpin,
     pending: &Mutex<PendingRequests>,
 ) -> Result<(), LdapGuardError> {
+    let mut controller = BufReader::with_capacity(BATCH_BYTES, controller);
+    let mut batch = Vec::new();
     while let Some(bytes) = read_message(&mut controller, MAX_RESPONSE_BYTES).await? {
         let response = message::validate_response(&bytes)?;
         pending.lock().unwrap_or_else(PoisonError::into_inner).record_response(
@@ -117,7 +121,10 @@ async fn relay_responses(
             response.kind,
             response.is_last,
         )?;
-        write_message(&mut library, &bytes).await?;
+        batch.extend_from_slice(&bytes);
+        if response.is_last || batch.len() >= BATCH_BYTES {
+            write_message(&mut library, &std::mem::take(&mut batch)).await?;
+        }
     }
     Ok(())
 }
@@ -142,7 +149,7 @@ pub(super) async fn read_short_message(reader: &mut (impl AsyncRead + Unpin)) ->
         .ok_or_else(|| io::ErrorKind::UnexpectedEof.into())
 }
 
-/// The next message, or `None` at the end of the stream. Allocates memory only for bytes that have arrived, whatever
+/// The next message, or `None` at the end of the stream. Allocates little more than has arrived, whatever
 /// length the message announces.
 pub(super) async fn read_message(
     reader: &mut (impl AsyncRead + Unpin),
@@ -155,6 +162,7 @@ pub(super) async fn read_message(
     let length_bytes = message::length_bytes(&bytes)?;
     reader.take(length_bytes as u64).read_to_end(&mut bytes).await?;
     let length = message::content_length(&bytes, max_len)?;
+    bytes.reserve(length.min(4096));
     let read = reader.take(length as u64).read_to_end(&mut bytes).await?;
     if read < length { Err(LdapMessageError::Truncated.into()) } else { Ok(Some(bytes)) }
 }

@@ -23,6 +23,7 @@ use crate::users::dialect::{
     AccountState, DirectMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
     TestAccounts, TestUser, member_values, single_valued,
 };
+use crate::users::versions;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
@@ -42,6 +43,22 @@ impl LdapDialect for ActiveDirectory {
 
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str] {
         state::attributes(part)
+    }
+
+    fn further_attributes(&self) -> &'static [&'static str] {
+        &[
+            "adminCount",
+            "logonCount",
+            "logonHours",
+            "objectSid",
+            "primaryGroupID",
+            "userWorkstations",
+            "whenCreated",
+            groups::TOKEN_GROUPS,
+            password_rules::RESULTANT_PSO,
+            security::DESCRIPTOR_ATTR,
+            versions::METADATA_ATTR,
+        ]
     }
 
     async fn account_states(
@@ -71,12 +88,12 @@ impl LdapDialect for ActiveDirectory {
         groups::read_members(connection, group).await
     }
 
-    async fn members_filter(
+    async fn member_conditions(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<Option<String>, LdapRequestError> {
-        groups::members_filter(connection, group).await.map(Some)
+    ) -> Result<Option<Vec<String>>, LdapRequestError> {
+        groups::member_conditions(connection, group).await.map(Some)
     }
 
     fn is_protected(&self, entry: &LdapEntry) -> bool {

@@ -117,12 +117,12 @@ impl LdapDialect for AdLds {
         groups::read_members(connection, group).await
     }
 
-    async fn members_filter(
+    async fn member_conditions(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<Option<String>, LdapRequestError> {
-        groups::members_filter(connection, group).await.map(Some)
+    ) -> Result<Option<Vec<String>>, LdapRequestError> {
+        groups::member_conditions(connection, group).await.map(Some)
     }
 
     fn is_protected(&self, entry: &LdapEntry) -> bool {

@@ -103,7 +103,10 @@ impl LdapsDirectory {
         let wants_limits =
             expected == ExpectedState::default() && self.dialect.schema().kind.is_windows_domain();
         let request =
-            self.pool.run(READ_OPERATION, ControllerPreference::Named(&user.dc), |lease| async move {
+            self.pool.run(READ_OPERATION, ControllerPreference::Named(&user.dc), |mut lease| async move {
+                if expected == ExpectedState::default() {
+                    lease.connection.share_reads(&self.shared_reads, &lease.controller.name);
+                }
                 let mut state = self.read_state(&lease.connection, user.guid).await?;
                 if wants_limits {
                     state.obstacles = read_logon_limits(&lease.connection, user.guid).await;

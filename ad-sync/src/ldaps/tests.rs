@@ -102,6 +102,7 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirec
         attributes: ProfileAttributes::new("comment", None),
         pool: Arc::clone(&own),
         push_sites: Vec::new(),
+        shared_reads: SharedReads::new(Vec::new()),
         was_probed: Default::default(),
         pusher: Some(ChangePusher::new(own, pool(targets, ReadOnlyControllers::Include))),
     }

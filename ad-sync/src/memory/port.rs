@@ -447,9 +447,9 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
 
     async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         let filter = filter.clone();
-        let users = self
-            .read("list users", ReadKind::Plain, move |domain, now| domain.list_users(&filter, now))
-            .await?;
+        let operation = if filter.member_of.is_some() { "list members" } else { "list users" };
+        let users =
+            self.read(operation, ReadKind::Plain, move |domain, now| domain.list_users(&filter, now)).await?;
         Ok(Box::new(users))
     }
 

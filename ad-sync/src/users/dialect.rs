@@ -75,6 +75,11 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
     /// The attributes that [`Self::account_states`] needs.
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str];
 
+    /// What else the tasks of this kind read of a user.
+    fn further_attributes(&self) -> &'static [&'static str] {
+        &[]
+    }
+
     /// One for each user, in their order.
     async fn account_states(
         &self,
@@ -97,12 +102,12 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         group: &DistinguishedName,
     ) -> Result<Option<DirectMembers>, LdapRequestError>;
 
-    /// `None` if the server cannot search for the members of nested groups.
-    async fn members_filter(
+    /// Each member of the group meets one of these. `None` if the server cannot search for them.
+    async fn member_conditions(
         &self,
         _: &LdapConnection,
         _group: &DistinguishedName,
-    ) -> Result<Option<String>, LdapRequestError> {
+    ) -> Result<Option<Vec<String>>, LdapRequestError> {
         Ok(None)
     }
 

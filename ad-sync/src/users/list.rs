@@ -4,12 +4,12 @@
 //! breaks off, the caller starts a new one.
 
 use super::dialect::{AccountState, LdapDialect, ResponseOrigin, StatePart};
-use super::members::{self, DnHash, GroupMembers, GroupTree};
+use super::members::{self, GroupMembers, GroupTree, Member};
 use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter};
 use crate::error::LdapRequestError;
 use crate::users::profile::{self, ProfileAttributes};
 use crate::users::time;
-use passquorum_domain::directory::{DistinguishedName, PersonQuery, UserRef};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, PersonQuery, UserRef};
 use passquorum_domain::ports::{DirectoryErrorKind, ListedUser, ProfileFilter, UserFilter};
 use std::collections::BTreeSet;
 use std::slice;
@@ -28,19 +28,16 @@ pub(crate) struct UserCursor {
     protected: GroupMembers,
     connection: LdapConnection,
     base: DistinguishedName,
-    filter: String,
-    /// The place where the next page begins.
-    position: ListPosition,
+    /// The searches that are left, the present one last.
+    filters: Vec<String>,
+    /// The controller's bookmark for its next page.
+    cookie: Vec<u8>,
+    /// The users so far, if several searches may find one.
+    seen: Option<BTreeSet<ObjectGuid>>,
     empty_pages: u32,
     with_details: bool,
     values: BTreeSet<&'static str>,
     profiles: ProfileAttributes,
-}
-
-enum ListPosition {
-    Start,
-    After(Vec<u8>),
-    End,
 }
 
 impl UserCursor {
@@ -54,11 +51,11 @@ impl UserCursor {
     ) -> Result<Self, LdapRequestError> {
         let connection = &connection.with_deadline(None);
         let mut conditions = Vec::new();
-        let mut position = ListPosition::Start;
+        let mut alternatives = vec![String::new()];
         let mut members = None;
         if let Some(group) = &user_filter.member_of {
-            if let Some(filter) = dialect.members_filter(connection, group).await? {
-                conditions.push(filter);
+            if let Some(found) = dialect.member_conditions(connection, group).await? {
+                alternatives = found;
             } else {
                 let found =
                     GroupTree::read(dialect, connection).await?.members(slice::from_ref(group)).await?;
@@ -75,7 +72,7 @@ impl UserCursor {
             }
             ProfileFilter::InFormerAttribute => match profiles.former() {
                 Some(former) => conditions.push(profile::presence_filter(former)),
-                None => position = ListPosition::End,
+                None => alternatives.clear(),
             },
         }
         conditions.extend(user_filter.foreign_value_in.as_deref().map(profile::foreign_value_filter));
@@ -86,7 +83,8 @@ impl UserCursor {
             Some(subtree) => subtree.clone(),
             None => base.clone(),
         };
-        let filter = filter::users_where(connection.schema(), &conditions);
+        let to_filter =
+            |one| filter::users_where(connection.schema(), &[vec![one], conditions.clone()].concat());
         let mut cursor = Self {
             dialect,
             members,
@@ -95,15 +93,17 @@ impl UserCursor {
             protected: GroupMembers::default(),
             connection: connection.clone(),
             base,
-            filter,
-            position,
+            seen: (alternatives.len() > 1).then(BTreeSet::new),
+            filters: alternatives.into_iter().map(to_filter).collect(),
+            cookie: Vec::new(),
             empty_pages: 0,
             with_details: user_filter.with_details,
             values: user_filter.attributes.clone(),
             profiles: profiles.clone(),
         };
-        if !user_filter.groups.is_empty() || (user_filter.with_details && connection.schema().is_microsoft())
-        {
+        let shows_protection =
+            user_filter.with_details && user_filter.member_of.is_none() && connection.schema().is_microsoft();
+        if shows_protection || !user_filter.groups.is_empty() {
             let tree = GroupTree::read(dialect, connection).await?;
             for group in &user_filter.groups {
                 match tree.members(slice::from_ref(group)).await? {
@@ -137,21 +137,17 @@ impl UserCursor {
         &mut self,
         origin: ResponseOrigin<'_>,
     ) -> Result<Option<Vec<ListedUser>>, LdapRequestError> {
-        let cookie = match std::mem::replace(&mut self.position, ListPosition::End) {
-            ListPosition::Start => Vec::new(),
-            ListPosition::After(cookie) => cookie,
-            ListPosition::End => return Ok(None),
-        };
+        let Some(filter) = self.filters.pop() else { return Ok(None) };
+        let cookie = std::mem::take(&mut self.cookie);
         let page = self
             .connection
-            .search_page(self.base.as_str(), &self.filter, &self.attributes(), MAX_PAGE_SIZE, cookie)
+            .search_page(self.base.as_str(), &filter, &self.attributes(), MAX_PAGE_SIZE, cookie)
             .await?;
         if !page.cookie.is_empty() {
             self.connection.reserve();
-            self.position = ListPosition::After(page.cookie);
-        }
-        if page.entries.is_empty() {
-            self.empty_pages += 1;
+            self.empty_pages += u32::from(page.entries.is_empty());
+            self.filters.push(filter);
+            self.cookie = page.cookie;
         }
         if self.empty_pages > MAX_EMPTY_PAGES {
             return Err(LdapRequestError::NotDone);
@@ -159,8 +155,11 @@ impl UserCursor {
         let mut users = page.entries;
         if let Some(members) = &self.members {
             users.retain(|user| {
-                DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.contains(user, DnHash::of(&dn)))
+                DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.contains(&Member::new(user, &dn)))
             });
+        }
+        if let Some(seen) = &mut self.seen {
+            users.retain(|user| user.guid().is_none_or(|guid| seen.insert(guid)));
         }
         let states = if self.with_details {
             self.dialect.account_states(&self.connection, &users).await?
@@ -188,8 +187,8 @@ impl UserCursor {
         origin: ResponseOrigin<'_>,
     ) -> Option<ListedUser> {
         let dn = DistinguishedName::parse(entry.dn()).ok()?;
-        let hash = DnHash::of(&dn);
-        let groups = self.groups.iter().filter(|(_, members)| members.contains(entry, hash));
+        let member = Member::new(entry, &dn);
+        let groups = self.groups.iter().filter(|(_, members)| members.contains(&member));
         let is_enabled = !state.status.disabled;
         Some(ListedUser {
             user: UserRef { connection: origin.connection, guid: entry.guid()?, dc: origin.dc.to_owned() },
@@ -199,7 +198,7 @@ impl UserCursor {
             password_expires: state.password_expires.filter(|_| is_enabled),
             password_set: state.password_set.filter(|_| is_enabled && state.can_require_change),
             status: state.status,
-            is_protected: self.dialect.is_protected(entry) || self.protected.contains(entry, hash),
+            is_protected: self.dialect.is_protected(entry) || self.protected.contains(&member),
             profile: self.profiles.find_in(entry),
             relative_id: entry
                 .values("objectSid")

@@ -9,7 +9,7 @@ use passquorum_domain::directory::DistinguishedName;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
-/// What [`GroupMembers::contains`] reads of a user, besides the account name.
+/// What [`Member`] reads of a user, besides the account name.
 pub(super) fn user_attributes(connection: &LdapConnection) -> &'static [&'static str] {
     if connection.schema().is_microsoft() { &[MEMBER_OF_ATTR, "primaryGroupID"] } else { &["gidNumber"] }
 }
@@ -19,10 +19,10 @@ const MEMBER_OF_ATTR: &str = "memberOf";
 
 /// Equal for all spellings of a DN, and a small part of its size.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct DnHash(u64);
+struct DnHash(u64);
 
 impl DnHash {
-    pub(super) fn of(dn: &DistinguishedName) -> Self {
+    fn of(dn: &DistinguishedName) -> Self {
         Self(BuildHasherDefault::<DefaultHasher>::default().hash_one(dn.normalized()))
     }
 }
@@ -37,13 +37,31 @@ pub(super) struct GroupMembers {
     numbers: BTreeSet<i64>,
 }
 
+/// The ways in which a group can hold a user.
+pub(super) struct Member<'e> {
+    dn: DnHash,
+    primary_group: Option<i64>,
+    groups: &'e [String],
+    accounts: &'e [String],
+}
+
+impl<'e> Member<'e> {
+    pub(super) fn new(user: &'e LdapEntry, dn: &DistinguishedName) -> Self {
+        Self {
+            dn: DnHash::of(dn),
+            primary_group: user.number("primaryGroupID").or_else(|| user.number("gidNumber")),
+            groups: user.ranged_texts(MEMBER_OF_ATTR).0,
+            accounts: user.texts("sAMAccountName"),
+        }
+    }
+}
+
 impl GroupMembers {
-    pub(super) fn contains(&self, user: &LdapEntry, dn: DnHash) -> bool {
-        let primary = user.number("primaryGroupID").or_else(|| user.number("gidNumber"));
-        self.names.contains(&dn)
-            || primary.is_some_and(|number| self.numbers.contains(&number))
-            || user.ranged_texts(MEMBER_OF_ATTR).0.iter().any(|group| self.groups.contains(group))
-            || user.texts("sAMAccountName").iter().any(|account| self.accounts.contains(account))
+    pub(super) fn contains(&self, user: &Member<'_>) -> bool {
+        self.names.contains(&user.dn)
+            || user.primary_group.is_some_and(|number| self.numbers.contains(&number))
+            || user.groups.iter().any(|group| self.groups.contains(group))
+            || user.accounts.iter().any(|account| self.accounts.contains(account))
     }
 }
 

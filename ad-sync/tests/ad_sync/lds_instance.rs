@@ -212,6 +212,16 @@ impl LdsInstance {
         let flag = |is: bool| vec![if is { "TRUE" } else { "FALSE" }.into()];
         Some(match name {
             _ if UNKNOWN.contains(&name) => return None,
+            "distinguishedname" => vec![object.dn.clone().into()],
+            "memberof" => {
+                let holds = |group: &&Object| {
+                    group
+                        .attributes
+                        .get("member")
+                        .is_some_and(|members| members.contains(&object.dn.clone().into()))
+                };
+                self.objects.iter().filter(holds).map(|group| group.dn.clone().into()).collect()
+            }
             "memberof;chain" => self.above(object.dn.as_bytes()),
             "ms-ds-useraccountautolocked" => flag(object.is_locked()),
             "msds-userpasswordexpired" => flag(object.must_change()),

@@ -101,6 +101,7 @@ async fn make(store: &dyn HistoryStore, kind: ReportKind, days: u16, rows: RowRa
     let config = RealmConfig::empty();
     let query = ReportQuery::for_days(kind, Calendar::from_config(&config).day(END), days);
     let sources = ReportSources {
+        census_times: &Default::default(),
         history: &Reader(store),
         sign_in_keys: &|_| Vec::new(),
         state: &RealmState::default(),

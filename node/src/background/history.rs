@@ -272,6 +272,10 @@ impl History for NodeHistory {
         self.active_store()?.find_user(subject).await
     }
 
+    async fn unmasked_user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
+        if self.shows_names() { self.user(subject).await } else { self.embedded.find_user(subject).await }
+    }
+
     async fn first_record_at(&self) -> Result<Option<Timestamp>> {
         Ok(self.active_store()?.rows_after(0, 1).await?.first().map(|row| row.mark().at))
     }

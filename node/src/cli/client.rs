@@ -1,5 +1,6 @@
 //! The command line's client of the node's API over the local socket or HTTPS, and the errors that it reports.
 
+mod progress;
 mod remote;
 
 pub(crate) use remote::RemoteNode;
@@ -206,7 +207,7 @@ impl LocalClient {
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<Response<Bytes>, ClientError> {
-        let response = with_timeout(self.start_request(method, path, headers, body)).await?;
+        let response = self.await_answer(method, path, headers, body).await?;
         with_timeout(async { Ok(response.read_to_end().await?) }).await
     }
 
@@ -231,7 +232,7 @@ impl LocalClient {
         path: &str,
         body: Vec<u8>,
     ) -> Result<DownloadStream, ClientError> {
-        let response = with_timeout(self.start_request(method, path, &[], body)).await?;
+        let response = self.await_answer(method, path, &[], body).await?;
         if response.status().is_success() {
             return Ok(DownloadStream(response));
         }
@@ -258,6 +259,17 @@ impl LocalClient {
         }
     }
 
+    async fn await_answer(
+        &self,
+        method: Method,
+        path: &str,
+        headers: &[(http::HeaderName, &str)],
+        body: Vec<u8>,
+    ) -> Result<StreamingResponse, ClientError> {
+        progress::print_until_answer(with_timeout(self.start_request(method, path, headers, body)).await?)
+            .await
+    }
+
     async fn start_request(
         &self,
         method: Method,
@@ -265,7 +277,11 @@ impl LocalClient {
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<StreamingResponse, ClientError> {
-        let mut request = Request::builder().method(method).uri(path).header(http::header::HOST, "localhost");
+        let mut request = Request::builder()
+            .method(method)
+            .uri(path)
+            .header(http::header::HOST, "localhost")
+            .header("prefer", passquorum_sites::api::progress::PREFERENCE);
         if !body.is_empty() {
             request = request.header(http::header::CONTENT_TYPE, "application/json");
         }

@@ -113,12 +113,14 @@ where
     // The library parses the server's answer. If it panics, the request fails.
     let driver = ConnectionTask(tokio::spawn(contain_async(connection)));
     let (head, body) = sender.send_request(request).await?.into_parts();
-    Ok(StreamingResponse { head, body, _driver: driver })
+    Ok(StreamingResponse { head, unread: Bytes::new(), body, _driver: driver })
 }
 
 /// An answer whose body was not read yet.
 pub(crate) struct StreamingResponse {
     head: http::response::Parts,
+    /// What has come after the last line that was read.
+    unread: Bytes,
     body: Incoming,
     _driver: ConnectionTask,
 }
@@ -148,6 +150,9 @@ impl StreamingResponse {
 
     /// The next piece of the body, or `None` at its end.
     pub(crate) async fn next_chunk(&mut self) -> Result<Option<Bytes>, HttpRequestError> {
+        if !self.unread.is_empty() {
+            return Ok(Some(std::mem::take(&mut self.unread)));
+        }
         loop {
             match self.body.frame().await.transpose()? {
                 None => return Ok(None),
@@ -160,11 +165,29 @@ impl StreamingResponse {
         }
     }
 
+    pub(crate) async fn next_line(&mut self, max_len: usize) -> Result<Vec<u8>, HttpRequestError> {
+        let mut line = Vec::new();
+        while line.len() <= max_len
+            && let Some(mut chunk) = self.next_chunk().await?
+        {
+            if let Some(end) = chunk.iter().position(|byte| *byte == b'\n') {
+                self.unread = chunk.split_off(end + 1);
+                return Ok([&line, &chunk[..]].concat());
+            }
+            line.extend_from_slice(&chunk);
+        }
+        Err(HttpRequestError::Body("a line has no end".into()))
+    }
+
+    pub(crate) fn with_head(self, head: Response<()>) -> Self {
+        Self { head: head.into_parts().0, ..self }
+    }
+
     /// The answer with its whole body.
     pub(crate) async fn read_to_end(self) -> Result<Response<Bytes>, HttpRequestError> {
         let body =
             Limited::new(self.body, MAX_RESPONSE_BYTES).collect().await.map_err(HttpRequestError::Body)?;
-        Ok(Response::from_parts(self.head, body.to_bytes()))
+        Ok(Response::from_parts(self.head, [self.unread, body.to_bytes()].concat().into()))
     }
 }
 

@@ -35,6 +35,24 @@ fn is_accepted(parts: &[&str]) -> bool {
 }
 
 #[test]
+fn each_command_has_a_budget() {
+    let jobs = include_str!("../../../tests/tests/e2e/budgets.txt")
+        .lines()
+        .filter_map(|line| line.split_once(" | "));
+    let called: Vec<_> = jobs
+        .flat_map(|(_, jobs)| jobs.split(", "))
+        .filter_map(|job| Some(format!("{} ", job.split_once(' ')?.1)))
+        .collect();
+    let commands =
+        commands_below(&Cli::command()).into_iter().filter(|(_, command)| !command.has_subcommands());
+    let missing = commands
+        .map(|(name, _)| name)
+        .filter(|name| !called.iter().any(|job| job.starts_with(&format!("{name} "))));
+    let missing: Vec<_> = missing.collect();
+    assert!(missing.is_empty(), "add to budgets.txt:\n{}", missing.join("\n"));
+}
+
+#[test]
 fn each_command_follows_the_rules() {
     let commands = commands_below(&Cli::command());
     let mut faults = Vec::new();

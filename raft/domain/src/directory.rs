@@ -140,13 +140,26 @@ impl DistinguishedName {
     /// no difference (RFC 4514, RFC 4518), nor do the old semicolons and quotes (RFC 2253, 4).
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
-        normalize_dn(&self.0) == normalize_dn(&other.0)
+        self == other || self.normalized() == other.normalized()
     }
 
     /// A value that is equal for two names exactly if [`Self::is_same`].
     #[must_use]
     pub fn normalized(&self) -> NormalizedDn {
-        NormalizedDn(normalize_dn(&self.0))
+        let escape = |text: &str| text.replace('\\', "\\5c").replace(',', "\\2c").replace('+', "\\2b");
+        let mut text = String::with_capacity(self.0.len() + 1);
+        for part in split_parts(&self.0) {
+            text.push(',');
+            if is_plain(part) {
+                text.push_str(part);
+            } else {
+                let pairs =
+                    normalize_part(part).into_iter().map(|(kind, value)| escape(&format!("{kind}={value}")));
+                text.push_str(&pairs.collect::<Vec<_>>().join("+"));
+            }
+        }
+        text.make_ascii_lowercase();
+        NormalizedDn(text)
     }
 
     /// Whether a quote is opened and not closed. It swallows all following parts, so no object is at or below
@@ -163,9 +176,9 @@ impl DistinguishedName {
     }
 }
 
-/// A distinguished name as the key of a set.
+/// A distinguished name as the key of a set. It has a comma before each part, and nowhere else.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct NormalizedDn(Vec<Vec<(String, String)>>);
+pub struct NormalizedDn(String);
 
 impl NormalizedDn {
     #[must_use]
@@ -213,16 +226,29 @@ impl ClientController {
 
 /// The parts of a DN, each a sorted list of types and values. It has one at least, since a DN has an equals sign.
 fn normalize_dn(dn: &str) -> Vec<Vec<(String, String)>> {
-    let part = |rdn: &str| {
-        let pair = |pair: &str| {
-            let (kind, value) = pair.split_once('=').unwrap_or((pair, ""));
-            (kind.trim().to_lowercase(), normalize_value(value))
-        };
-        let mut pairs: Vec<_> = split_unescaped(rdn, &['+']).into_iter().map(pair).collect();
-        pairs.sort();
-        pairs
+    split_parts(dn).map(normalize_part).collect()
+}
+
+fn split_parts(dn: &str) -> impl Iterator<Item = &str> {
+    split_unescaped(dn, &[',', ';']).into_iter().filter(|part| !part.trim().is_empty())
+}
+
+fn normalize_part(part: &str) -> Vec<(String, String)> {
+    let pair = |pair: &str| {
+        let (kind, value) = pair.split_once('=').unwrap_or((pair, ""));
+        (kind.trim().to_lowercase(), normalize_value(value))
     };
-    split_unescaped(dn, &[',', ';']).into_iter().filter(|rdn| !rdn.trim().is_empty()).map(part).collect()
+    let mut pairs: Vec<_> = split_unescaped(part, &['+']).into_iter().map(pair).collect();
+    pairs.sort();
+    pairs
+}
+
+/// Whether only its case differs from the normal form, as in nearly every name that a controller sends.
+fn is_plain(part: &str) -> bool {
+    let is_word = |word: &str| {
+        !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+    };
+    part.split_once('=').is_some_and(|(kind, value)| is_word(kind) && value.split(' ').all(is_word))
 }
 
 /// Splits at each separator that is neither escaped by a backslash nor inside quotes.

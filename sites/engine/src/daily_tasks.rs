@@ -187,7 +187,13 @@ impl DailyTasks {
         }
         let Ok(read) = self.reads.read_as_leader().await else { return };
         let due = read.state.due_tasks(self.ports.now()).into_iter().filter(filter);
-        Job::start().run(join_all(due.map(|task| self.advance_task(task, &read)))).await;
+        let round = Job::start();
+        let advance = |task| {
+            let mut job = round.clone();
+            job.is_by_hand = needs_fresh_listing(task, read.state.task(task));
+            job.run(self.advance_task(task, &read))
+        };
+        join_all(due.map(advance)).await;
     }
 
     async fn advance_task(&self, task: DailyTask, read: &LeaderRead) {
@@ -250,6 +256,15 @@ impl DailyTasks {
     async fn commit(&self, task: DailyTask, step: TaskStep) -> Result<(), AppError> {
         self.ports.commit(Actor::Realm, Action::DailyTask { task, step }).await.map(drop)
     }
+}
+
+/// Whoever starts a count, invitations or a removal by hand expects the latest changes in them.
+fn needs_fresh_listing(task: DailyTask, record: Option<&TaskRecord>) -> bool {
+    record.is_some_and(|record| {
+        record.active_run().is_some_and(|run| run.selection.is_some())
+            || (record.requested_at.is_some()
+                && !matches!(task, DailyTask::PasswordExpiry(_) | DailyTask::PasswordAge(_)))
+    })
 }
 
 /// A run that this node works on while it leads in one term.

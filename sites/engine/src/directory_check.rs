@@ -13,7 +13,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::ports::listings::Listing;
 use crate::profiles::survey::{SurveyedUser, UserSurvey};
-use crate::users::listing::Freshness;
+use crate::users::listing::{self, Freshness, Job};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::state::audit::Actor;
@@ -23,7 +23,8 @@ use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
+use tracing::Instrument as _;
 
 /// After this a caller gets the last result, and the check goes on.
 const MAX_WAIT: Duration = Duration::from_secs(30);
@@ -38,8 +39,9 @@ struct ServedUsers {
 async fn list_served(
     ports: &Ports,
     config: &RealmConfig,
+    freshness: Freshness,
 ) -> Result<(Vec<ServedUsers>, Vec<String>), AppError> {
-    let survey = UserSurvey::read(ports, config, |_| true, Freshness::Fresh).await;
+    let survey = UserSurvey::read(ports, config, |_| true, freshness).await;
     let mut policies = BTreeMap::<ConnectionId, BTreeMap<_, _>>::new();
     let add = |user: SurveyedUser<'_>| {
         let policy = user.policy().filter(|_| !user.account.status.is_closed());
@@ -71,7 +73,7 @@ pub(crate) async fn run_daily(ports: &Ports) -> Result<(), AppError> {
         return Ok(());
     }
     let config = ports.current_config().await?;
-    let (served, _) = list_served(ports, &config).await?;
+    let (served, _) = list_served(ports, &config, Freshness::RECENT).await?;
     let mut result = Ok(());
     for users in &served {
         result = result.and(resets::record(ports, users).await);
@@ -85,18 +87,19 @@ pub(crate) async fn run_daily(ports: &Ports) -> Result<(), AppError> {
 /// Reads the directories now. Callers share a check that has begun after their call.
 pub async fn audit_rights(app: &App) -> Result<Arc<RightsAudit>, AppError> {
     let (ports, audits, asked_at) = (app.ports.clone(), app.rights_audits.clone(), Instant::now());
-    let check = tokio::spawn(async move {
+    let check = async move {
         let _turn = audits.turn.lock().await;
         if audits.last.borrow().as_ref().is_none_or(|(begun_at, _)| *begun_at <= asked_at) {
             let (begun_at, config) = (Instant::now(), ports.current_config().await?);
-            let (served, unknown) = list_served(&ports, &config).await?;
+            let (served, unknown) = list_served(&ports, &config, Freshness::Fresh).await?;
             let mut audit = rights::audit(&ports, &config, &served).await;
             audit.unknown.extend(unknown);
             audits.last.send_replace(Some((begun_at, Arc::new(audit))));
         }
         Ok::<_, AppError>(())
-    });
-    if let Ok(result) = timeout(MAX_WAIT, check).await {
+    };
+    let check = tokio::spawn(Job::current().run(check).in_current_span());
+    if let Some(result) = listing::within(MAX_WAIT, check).await {
         result.map_err(AppError::internal)??;
     }
     Ok(app.rights_audits.last.borrow().clone().map(|(_, audit)| audit).unwrap_or_default())

@@ -1,7 +1,7 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
 pub mod listings;
-pub(crate) mod request_state;
+pub mod request_state;
 pub(crate) mod sequence;
 
 use crate::error::AppError;
@@ -225,6 +225,11 @@ impl Ports {
 
     /// The state, linearizable: for every decision about access.
     pub async fn current_state(&self) -> Result<Arc<RealmState>, AppError> {
+        if request_state::reads_once()
+            && let Some(state) = request_state::find(&*self.consensus)
+        {
+            return Ok(state);
+        }
         let state = self.consensus.read(Consistency::Linearizable).await?;
         request_state::record_read(&state);
         Ok(state)

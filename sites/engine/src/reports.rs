@@ -8,21 +8,20 @@ mod role_holders;
 use crate::error::AppError;
 use crate::locale::Texts;
 use crate::ports::Ports;
+use crate::profiles::census;
 use crate::profiles::survey::{SurveyedUser, UserSurvey};
 use crate::staff::sign_in;
-use crate::users::listing::{self, Freshness};
+use crate::users::listing;
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::types::error_code::ErrorCode;
+
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_reports::{ListedMethods, ReportCell, ReportData, ReportQuery, ReportSources, RowRange};
 use serde::Deserialize;
 use std::collections::HashMap;
 use std::time::Duration;
-use tokio::time::timeout;
 
-const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(20));
 /// How long a report waits for a first listing.
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -35,28 +34,26 @@ pub async fn build_report(
 ) -> Result<ReportData, AppError> {
     let mut listed = None;
     let mut role_holders = Vec::new();
-    let reading = async {
-        match query.kind {
-            ReportKind::UserMethods => listed = list_methods(ports, config).await.ok(),
-            ReportKind::Staff => role_holders = role_holders::list(ports, config, FRESHNESS).await?,
-            _ => {}
+    match query.kind {
+        ReportKind::UserMethods => {
+            listed = listing::within(LIST_TIMEOUT, Box::pin(list_methods(ports, config)))
+                .await
+                .and_then(Result::ok)
         }
-        Ok::<_, AppError>(())
-    };
-    match timeout(LIST_TIMEOUT, Box::pin(reading)).await {
-        Err(_) if query.kind == ReportKind::Staff => {
-            return Err(AppError::new(ErrorCode::Busy)
-                .with_message("The directory is being read. Try again in a minute."));
-        }
-        result => result.unwrap_or(Ok(()))?,
+        ReportKind::Staff => role_holders = Box::pin(role_holders::list(ports, config)).await?,
+        _ => {}
     }
     let state = ports.consensus.local_state();
     let keys = |user| sign_in::counter_keys(ports, user);
-    let sources =
-        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, listed, role_holders };
-    let mut report = passquorum_reports::build_report(sources, config, query, rows).await?;
-    report.age_warning = listing::describe_age(ports);
-    Ok(report)
+    let sources = ReportSources {
+        history: &*ports.history,
+        census_times: &ports.listings.census_times,
+        sign_in_keys: &keys,
+        state: &state,
+        listed,
+        role_holders,
+    };
+    Ok(passquorum_reports::build_report(sources, config, query, rows).await?)
 }
 
 /// Records in the audit that a report was read. `detail` is its form and its reader, such as `as csv, by NAME`.
@@ -109,7 +106,7 @@ async fn list_methods(
             ListedMethods { has_answers: user.account.answers.is_some(), inside, outside },
         );
     };
-    UserSurvey::read(ports, config, |_| true, FRESHNESS)
+    UserSurvey::read(ports, config, |_| true, census::freshness(ports).await)
         .await
         .require_all()?
         .for_each(ports, on_user)

@@ -12,11 +12,17 @@ pub const SPAN_TARGET: &str = "passquorum_request";
 /// The span of a request, unless the caller is in it already.
 #[must_use]
 pub fn span(id: Uuid) -> Span {
-    if current_span().is_none() {
+    if current_span().metadata().is_none_or(|metadata| metadata.name() != "request") {
         tracing::debug_span!(target: SPAN_TARGET, "request", %id)
     } else {
         Span::none()
     }
+}
+
+/// A request to the API has no id. Its route names nobody.
+#[must_use]
+pub fn api_span(route: &'static str) -> Span {
+    tracing::debug_span!(target: SPAN_TARGET, "api", route)
 }
 
 /// The span of the present request, for a task that it starts.

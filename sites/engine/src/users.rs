@@ -9,6 +9,7 @@ pub mod decoy;
 mod decoy_user;
 pub(crate) mod directory_number;
 pub mod domain_lockouts;
+pub(crate) mod group_members;
 pub(crate) mod id_owners;
 pub mod identity;
 pub mod listing;
@@ -24,6 +25,7 @@ pub mod short_names;
 pub mod standing;
 pub(crate) mod stored_profile;
 
+pub(crate) use identity::Subjects;
 pub use identity::subject;
 
 pub(crate) use decoy_user::DecoyUser;
@@ -54,7 +56,7 @@ const OPTIONAL_DOMAIN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Does the work of one request, whose parts share what they read of the directories.
 pub fn share_reads<F: Future>(work: F) -> impl Future<Output = F::Output> {
-    listing::Job::start().run(objects::share_memberships(work))
+    listing::Job::start().share_reads(work)
 }
 
 /// The result of a lookup over all connections.

@@ -103,8 +103,8 @@ pub(crate) async fn list_audit_records(
                 ReportCell::text(&entry.event),
                 ReportCell::text(entry.outcome.name()),
                 users.action_cell(entry),
-                actor_cell(users, entry),
-                entry.subject.map_or_else(|| ReportCell::text(""), |subject| users.name_cell(subject)),
+                actor_cell(entry),
+                entry.subject.map_or_else(|| ReportCell::text(""), ReportCell::pending),
                 users.note_cell(entry),
                 ReportCell::Text(HEXLOWER.encode(&entry.hash)),
             ]
@@ -134,10 +134,10 @@ async fn list_actions(
                 let result = ReportCell::text(entry.outcome.name());
                 vec![
                     ReportCell::Time(entry.at),
-                    users.name_cell(subject),
+                    ReportCell::pending(subject),
                     action,
                     result,
-                    actor_cell(users, entry),
+                    actor_cell(entry),
                     users.note_cell(entry),
                 ]
             })
@@ -147,13 +147,13 @@ async fn list_actions(
     scan_completed(history, &users.history_filter(events), visit).await
 }
 
-fn actor_cell(users: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
+fn actor_cell(entry: &HistoryEntry) -> ReportCell {
     match &entry.actor {
-        Actor::User(manager) if entry.is_by_manager() => users.name_cell(*manager),
+        Actor::User(manager) if entry.is_by_manager() => ReportCell::pending(*manager),
         Actor::User(_) => ReportCell::text("The user"),
         Actor::Anonymous if entry.is_by_setup() => ReportCell::labelled("A visitor", "The set-up"),
         Actor::Anonymous => ReportCell::text("A visitor"),
-        Actor::Helpdesk(staff) | Actor::Administrator(staff) => users.name_cell(*staff),
+        Actor::Helpdesk(staff) | Actor::Administrator(staff) => ReportCell::pending(*staff),
         Actor::Realm if entry.event == HistoryEntry::RESET_ELSEWHERE => ReportCell::text("Unknown"),
         Actor::Realm => ReportCell::text("The service"),
         Actor::LocalOperator(node) => ReportCell::Text(format!("Command line on node {node}")),

@@ -1,6 +1,6 @@
 //! The reports: tables about users and what happened to them, made from the history and its census, and their forms as files.
 //!
-//! Invariant: a report holds the census and one page of the history in memory, besides its own rows. This crate reads no clock and
+//! Invariant: a report holds at most the census and one page of the history in memory, besides its own rows. This crate reads no clock and
 //! knows neither pages nor the directory.
 
 mod action_filter;
@@ -25,7 +25,7 @@ pub use note_filter::NoteFilter;
 pub use query::ReportQuery;
 pub use staff::RoleHolder;
 pub use table::{ReportCell, ReportData, RowRange};
-pub use user_list::entry_text;
+pub use user_list::{CensusTimes, entry_text};
 pub use users::ListedMethods;
 pub use xlsx::XlsxError;
 
@@ -42,6 +42,7 @@ pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
 /// What reports are made from.
 pub struct ReportSources<'a> {
     pub history: &'a dyn History,
+    pub census_times: &'a CensusTimes,
     pub sign_in_keys: SignInKeys<'a>,
     /// It has the users' credentials.
     pub state: &'a RealmState,
@@ -58,11 +59,15 @@ pub async fn build_report(
     query: &ReportQuery,
     rows: RowRange,
 ) -> Result<ReportData, HistoryError> {
-    let ReportSources { history, sign_in_keys, state, listed, role_holders } = sources;
-    let user_list = UserList::new(config, query, history.users().await?, sign_in_keys);
+    let mut user_list = UserList::read(&sources, config, query).await?;
+    let ReportSources { history, state, listed, role_holders, .. } = sources;
     let mut table =
         ReportData::new(query.kind, rows, Calendar::from_config(config), user_list.census_times());
     table.missed_domains = user_list.missed_domains();
+    if query.kind == ReportKind::Staff && !query.has_user_filter() {
+        // Its rows come from the groups.
+        (table.census_times, table.missed_domains) = Default::default();
+    }
     match query.kind {
         ReportKind::Policies => users::count_by_policy(&user_list, &mut table),
         ReportKind::ServedUsers => users::list_served(&user_list, &mut table),
@@ -86,6 +91,7 @@ pub async fn build_report(
         ReportKind::TopLocked => rankings::rank_locked_users(history, &user_list, &mut table).await?,
         ReportKind::TopHelped => rankings::rank_helped_users(history, &user_list, &mut table).await?,
     }
+    user_list.complete(&mut table).await?;
     if query.kind.direction() == Some(PeriodDirection::Past) {
         let period = table.calendar.bounds(query.period);
         table.history_begins = history.first_record_at().await?.filter(|first| period.start < *first);

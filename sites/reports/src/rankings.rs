@@ -108,8 +108,8 @@ async fn rank<const N: usize>(
     table.add_time_column("Latest");
     table.add_columns(&["OU"]);
     table.extend_rows(ranked, |(person, (numbers, latest))| {
-        let cells = std::iter::once(users.name_cell(person)).chain(numbers.map(ReportCell::Number));
-        cells.chain([ReportCell::Time(latest), users.ou_cell(person)]).collect()
+        let cells = std::iter::once(ReportCell::pending(person)).chain(numbers.map(ReportCell::Number));
+        cells.chain([ReportCell::Time(latest), ReportCell::pending(person)]).collect()
     });
     Ok(())
 }

@@ -29,7 +29,7 @@ pub(crate) fn list_staff(users: &UserList<'_>, mut holders: Vec<RoleHolder>, tab
                 },
                 if is_disabled { "Disabled" } else { "Enabled" },
             ),
-            None => (users.name_cell(subject), "Claimed at the last single sign-on"),
+            None => (ReportCell::pending(subject), "Claimed at the last single sign-on"),
         };
         vec![ReportCell::Text(role), user, ReportCell::from_dn(&group), ReportCell::text(status)]
     });

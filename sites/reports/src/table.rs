@@ -34,6 +34,11 @@ impl ReportCell {
         Self::Labelled { value: value.into(), label: label.into() }
     }
 
+    /// Stands for a user's name, or in the column `OU` for their OU, until the report knows whom it shows.
+    pub(crate) fn pending(subject: KeyedHash) -> Self {
+        Self::User { subject, name: String::new() }
+    }
+
     pub(crate) fn from_dn(dn: &DistinguishedName) -> Self {
         Self::labelled(dn.as_str(), dn.display_path())
     }
@@ -67,8 +72,7 @@ pub struct ReportData {
     pub census_times: Vec<(String, Timestamp)>,
     /// The domains of which the latest census has no user.
     pub(crate) missed_domains: Vec<String>,
-    /// Says how old the listing is, if it is not fresh.
-    pub age_warning: Option<String>,
+
     /// The rows that are still to be skipped, and the most that are kept.
     range: RowRange,
 }
@@ -90,7 +94,7 @@ impl ReportData {
             calendar,
             census_times,
             missed_domains: Vec::new(),
-            age_warning: None,
+
             range,
         }
     }
@@ -130,7 +134,7 @@ impl ReportData {
     #[must_use]
     pub fn warning(&self) -> Option<String> {
         if self.missed_domains.is_empty() {
-            return self.age_warning.clone();
+            return None;
         }
         let domains = self.missed_domains.join(", ");
         Some(format!(

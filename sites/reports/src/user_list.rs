@@ -1,22 +1,29 @@
 //! The census as one report sees it: the users that its query selects, and their names as the realm lets pages show them.
 
-use crate::SignInKeys;
 use crate::calendar::Calendar;
 use crate::query::ReportQuery;
-use crate::table::ReportCell;
-use passquorum_domain::config::{PersonalData, RealmConfig};
-use passquorum_domain::ports::history::{CensusRegistration, CensusUser, HistoryEntry, HistoryFilter};
+use crate::table::{ReportCell, ReportData};
+use crate::{ReportSources, SignInKeys};
+use passquorum_domain::config::{PeriodDirection, PersonalData, RealmConfig, ReportKind};
+use passquorum_domain::ports::history::{
+    CensusRegistration, CensusUser, History, HistoryEntry, HistoryError, HistoryFilter,
+};
 use passquorum_domain::state::audit::ErasedNotes;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
-use std::collections::{BTreeMap, HashMap};
-use std::sync::OnceLock;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+
+/// For more names, a report reads the whole census.
+const MAX_SINGLE_READS: usize = 1_000;
 
 pub(crate) struct UserList<'a> {
     pub(crate) config: &'a RealmConfig,
     pub(crate) query: &'a ReportQuery,
-    /// Each user, and whether the query selects them.
+    history: &'a dyn History,
+    /// Each user who has been read, and whether the query selects them.
     users: HashMap<KeyedHash, (CensusUser, bool)>,
+    is_whole: bool,
     /// The latest census of each domain. A user whom it did not find has left.
     census_times: BTreeMap<ConnectionId, Timestamp>,
     sign_in_keys: SignInKeys<'a>,
@@ -46,31 +53,97 @@ fn is_served(config: &RealmConfig, connection: ConnectionId) -> bool {
     config.policies.iter().flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
 }
 
+/// The time of each domain's latest census, as a node has last found it. Finding it takes all users.
+#[derive(Default)]
+pub struct CensusTimes(Mutex<Option<BTreeMap<ConnectionId, Timestamp>>>);
+
+impl CensusTimes {
+    fn lock(&self) -> MutexGuard<'_, Option<BTreeMap<ConnectionId, Timestamp>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn clear(&self) {
+        *self.lock() = None;
+    }
+}
+
 impl<'a> UserList<'a> {
-    pub(crate) fn new(
+    /// Reads all users only for a report that lists or filters them.
+    pub(crate) async fn read(
+        sources: &ReportSources<'a>,
         config: &'a RealmConfig,
         query: &'a ReportQuery,
-        users: Vec<CensusUser>,
-        sign_in_keys: SignInKeys<'a>,
-    ) -> Self {
-        let mut census_times = BTreeMap::new();
-        for user in users.iter().filter(|user| is_served(config, user.connection)) {
-            let latest = census_times.entry(user.connection).or_insert(user.seen);
-            *latest = user.seen.max(*latest);
-        }
-        let selected = |user: CensusUser| {
-            let is_selected = query.selects(&user);
-            (user.subject, (user, is_selected))
-        };
-        Self {
+    ) -> Result<Self, HistoryError> {
+        let mut list = Self {
             config,
             query,
-            users: users.into_iter().map(selected).collect(),
-            census_times,
-            sign_in_keys,
+            history: sources.history,
+            users: HashMap::new(),
+            is_whole: false,
+            census_times: BTreeMap::new(),
+            sign_in_keys: sources.sign_in_keys,
             users_by_sign_in_key: OnceLock::new(),
             name_counts: OnceLock::new(),
+        };
+        let latest = sources.history.last_census_at().await?;
+        let needs_all = query.has_user_filter()
+            || (query.kind.direction() != Some(PeriodDirection::Past) && query.kind != ReportKind::Staff);
+        let known =
+            sources.census_times.lock().clone().filter(|times| times.values().max() == latest.as_ref());
+        if let Some(times) = known.filter(|_| !needs_all) {
+            list.census_times = times;
+        } else {
+            list.read_all().await?;
+            for (user, _) in list.users.values() {
+                let latest = list.census_times.entry(user.connection).or_insert(user.seen);
+                *latest = user.seen.max(*latest);
+            }
+            *sources.census_times.lock() = Some(list.census_times.clone());
         }
+        list.census_times.retain(|connection, _| is_served(config, *connection));
+        Ok(list)
+    }
+
+    fn entry(&self, user: CensusUser) -> (KeyedHash, (CensusUser, bool)) {
+        let is_selected = self.query.selects(&user);
+        (user.subject, (user, is_selected))
+    }
+
+    async fn read_all(&mut self) -> Result<(), HistoryError> {
+        self.users = self.history.users().await?.into_iter().map(|user| self.entry(user)).collect();
+        self.is_whole = true;
+        Ok(())
+    }
+
+    fn has_left(&self, user: &CensusUser) -> bool {
+        self.census_times.get(&user.connection) != Some(&user.seen)
+    }
+
+    /// Replaces each [`ReportCell::pending`].
+    pub(crate) async fn complete(&mut self, table: &mut ReportData) -> Result<(), HistoryError> {
+        let pending = |cell: &ReportCell| match cell {
+            ReportCell::User { subject, name } if name.is_empty() => Some(*subject),
+            _ => None,
+        };
+        let shown: BTreeSet<_> = table.rows.iter().flatten().filter_map(pending).collect();
+        for subject in &shown {
+            if self.is_whole {
+                break;
+            }
+            // The names of a leaver and of a key for sign-ins depend on the other users.
+            match self.history.user(*subject).await? {
+                Some(user) if !self.has_left(&user) && shown.len() <= MAX_SINGLE_READS => {
+                    self.users.extend([self.entry(user)])
+                }
+                _ => self.read_all().await?,
+            }
+        }
+        for (heading, cell) in table.rows.iter_mut().flat_map(|row| table.columns.iter().zip(row)) {
+            if let Some(subject) = pending(cell) {
+                *cell = if heading == "OU" { self.ou_cell(subject) } else { self.name_cell(subject) };
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn census_times(&self) -> Vec<(String, Timestamp)> {
@@ -92,7 +165,7 @@ impl<'a> UserList<'a> {
     /// The selected users who are still in the directory and not disabled, by name.
     pub(crate) fn current_users(&self) -> Vec<&CensusUser> {
         let is_included = |user: &&CensusUser| {
-            self.census_times.get(&user.connection) == Some(&user.seen)
+            !self.has_left(user)
                 && user.registration != CensusRegistration::Disabled
                 && self.query.person.is_none_or(|person| user.subject == person)
         };
@@ -132,8 +205,9 @@ impl<'a> UserList<'a> {
             counts
         };
         let name = self.config.general.personal_data.account_name(&user.name);
-        let has_left = self.census_times.get(&user.connection) != Some(&user.seen);
-        if has_left && self.name_counts.get_or_init(count_names).get(&user.name.to_lowercase()) > Some(&1) {
+        if self.has_left(user)
+            && self.name_counts.get_or_init(count_names).get(&user.name.to_lowercase()) > Some(&1)
+        {
             format!("{name} (until {})", Calendar::from_config(self.config).day(user.seen))
         } else {
             name.into_owned()

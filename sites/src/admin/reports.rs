@@ -14,11 +14,10 @@ use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::time::Span;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
 use passquorum_sites_engine::daily_tasks;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::profiles::census::{self, CensusStatus};
+use passquorum_sites_engine::profiles::census::{self, CensusAge, CensusStatus};
 use passquorum_sites_engine::reports::filters::FilterError;
 use passquorum_sites_engine::reports::{self, FileFormat, display_names};
 use passquorum_sites_engine::visitor::FormData;
@@ -126,13 +125,8 @@ pub(super) async fn show_report(
         Ok(query) => query,
         Err(error) => return render_filter_error(&context, config, form, error),
     };
-    // Later pages and downloads keep the census of the first page, so that their rows match it.
-    let max_age = if form.page == 0 && query.kind.direction() != Some(PeriodDirection::Past) {
-        census::max_age_after_changes(&context.app.ports)
-    } else {
-        census::MAX_CENSUS_AGE
-    };
-    let notice = match census::refresh_with_timeout(&context.app, max_age).await {
+    let age = CensusAge::for_report(&context.app.ports, &config, &query, form.page == 0);
+    let notice = match census::refresh_with_timeout(&context.app, age).await {
         CensusStatus::Fresh => PageNotice::None,
         CensusStatus::InProgress => PageNotice::Success(census::describe_age(&context.app.ports).await?),
         CensusStatus::Failed(reason) => PageNotice::Error(format!(
@@ -175,13 +169,14 @@ pub(super) async fn submit_report(
         Some("xlsx") => FileFormat::Xlsx,
         button => {
             if button == Some("fresh") {
-                census::refresh_with_timeout(&context.app, Span(0)).await;
+                census::refresh_with_timeout(&context.app, CensusAge::Fresh).await;
             }
             return Ok(Redirect::to(&form.page_url(0)).into_response());
         }
     };
     let report_error = |message: String| FilterError { field: "report", message };
-    match census::refresh_with_timeout(&context.app, census::MAX_CENSUS_AGE).await {
+    let age = CensusAge::for_report(&context.app.ports, &config, &query, false);
+    match census::refresh_with_timeout(&context.app, age).await {
         CensusStatus::Fresh => {}
         CensusStatus::InProgress => {
             return render_filter_error(

@@ -16,7 +16,7 @@ pub(crate) fn headers(make_headers: &dyn Fn(HeaderName) -> HeaderMap) {
     if let Some(value) = conditions.get(IF_MATCH) {
         drop(RawBody(value.as_bytes().to_vec().into()).secret_json::<TaskRequest>());
     }
-    is_preferred(&make_headers(PREFER));
+    is_preferred(&make_headers(PREFER), "single-object");
     let authorization = make_headers(AUTHORIZATION);
     authorization.get(AUTHORIZATION).and_then(|value| value.to_str().ok()).and_then(parse_bearer);
 }

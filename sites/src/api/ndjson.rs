@@ -8,10 +8,12 @@ use futures::stream;
 use http::HeaderValue;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_sites_engine::profiles::profile_tasks::ProfileTaskError;
+use passquorum_sites_engine::users::listing::Job;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::convert::Infallible;
 use tokio::sync::{mpsc, oneshot};
+use tracing::Instrument as _;
 
 pub(super) const MEDIA_TYPE: &str = "application/x-ndjson";
 /// How many lines may wait for a slow client.
@@ -25,7 +27,7 @@ where
     Fut: Future<Output = Result<(), ProfileTaskError>> + Send + 'static,
 {
     let (sender, reports) = mpsc::channel(BUFFERED_LINES);
-    let work = task(sender);
+    let work = Job::current().run(task(sender)).in_current_span();
     let (error_sender, error_receiver) = oneshot::channel();
     tokio::spawn(async move {
         if let Err(ProfileTaskError::Failed(error)) = work.await {

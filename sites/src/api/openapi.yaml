@@ -5062,6 +5062,7 @@ components:
         words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
         name: {type: [string, 'null'], description: One user or operator.}
         file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
+        fresh: {type: boolean, description: For runReport. Reads the directory again first.}
         only_held: {type: boolean, description: For remindUsers with must-register. Selects only users whose invitation is held.}
         restart_period: {type: boolean, description: For remindUsers with must-register. Restarts the registration period of these users. Needs no mail server.}
     ReportTable:
@@ -5073,6 +5074,7 @@ components:
         title: {type: string}
         columns: {type: array, items: {type: string}, description: The headers of the CSV file.}
         rows: {type: array, items: {type: array, items: {type: [string, integer]}}}
+        listed_at: {type: integer, format: int64, description: 'When its users were read from the directories, in milliseconds since 1970.'}
         warnings: {type: array, items: {type: string}}
 
     # Users and their profiles.
@@ -5318,6 +5320,7 @@ components:
       additionalProperties: false
       required: [seen, found, failed, done]
       properties:
+        listed_at: {type: integer, format: int64, description: 'When its users were read from the directories, in milliseconds since 1970.'}
         seen: {type: integer}
         found: {type: integer}
         failed: {type: integer}

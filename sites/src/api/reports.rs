@@ -7,7 +7,7 @@ use super::types::{ListedReport, ReportResponse, ReportsResponse};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
+use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::utc;
@@ -16,7 +16,7 @@ use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::daily_tasks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::census::{self, CensusStatus};
+use passquorum_sites_engine::profiles::census::{self, CensusAge, CensusStatus};
 use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
 use passquorum_sites_engine::reports::{self, FileFormat};
 use serde::Deserialize;
@@ -39,6 +39,8 @@ struct ReportRequest {
     words: Option<String>,
     name: Option<String>,
     file: Option<FileFormat>,
+    #[serde(default)]
+    fresh: bool,
     #[serde(default)]
     only_held: bool,
     #[serde(default)]
@@ -102,13 +104,10 @@ pub(super) async fn run_report(
     let ports = &app.ports;
     let config = ports.current_config().await?;
     let mut query = request.to_query(ports, &config).await?;
-    let max_age = if query.kind.direction() == Some(PeriodDirection::Past) {
-        census::MAX_CENSUS_AGE
-    } else {
-        census::max_age_after_changes(ports)
-    };
-    let census_warning = match census::refresh_with_timeout(&app, max_age).await {
-        CensusStatus::InProgress if census::is_newer_than(ports, census::MAX_CENSUS_AGE).await? => {
+    let age =
+        if request.fresh { CensusAge::Fresh } else { CensusAge::for_report(ports, &config, &query, true) };
+    let census_warning = match census::refresh_with_timeout(&app, age).await {
+        CensusStatus::InProgress if census::is_recent(ports).await? => {
             Some(census::describe_age(ports).await?)
         }
         CensusStatus::Fresh => None,
@@ -180,5 +179,6 @@ fn to_response(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> 
         columns: table.columns.clone(),
         rows: table.rows.iter().map(|row| row.iter().map(cell).collect()).collect(),
         warnings: warnings.iter().cloned().chain(table.history_notice()).collect(),
+        listed_at: table.census_times.iter().map(|(_, at)| *at).min(),
     }
 }

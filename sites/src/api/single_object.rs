@@ -18,10 +18,10 @@ const TIME_LIMIT: Duration = Duration::from_secs(50);
 const GROWING_LISTS: [&str; 5] = ["problems", "warnings", "people", "users", "results"];
 
 /// Other preferences and all parameters are ignored, as RFC 7240 demands.
-pub(super) fn is_preferred(headers: &HeaderMap) -> bool {
+pub(super) fn is_preferred(headers: &HeaderMap, preference: &str) -> bool {
     let values = headers.get_all(PREFER).into_iter().filter_map(|value| value.to_str().ok());
     let mut names = values.flat_map(|value| value.split(',')).filter_map(|item| item.split(';').next());
-    names.any(|name| name.trim().eq_ignore_ascii_case("single-object"))
+    names.any(|name| name.trim().eq_ignore_ascii_case(preference))
 }
 
 pub(super) async fn collect(response: Response) -> Response {

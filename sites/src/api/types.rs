@@ -203,6 +203,9 @@ pub struct ReportResponse {
     pub columns: Vec<String>,
     pub rows: Vec<Vec<Value>>,
     pub warnings: Vec<String>,
+    /// When its users were read from the directories.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub listed_at: Option<Timestamp>,
 }
 
 #[derive(Serialize, Deserialize)]

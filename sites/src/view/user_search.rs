@@ -40,7 +40,7 @@ impl UserSearch {
         user_url: impl Fn(&UserRef) -> Option<String>,
     ) {
         let with_url = |result: SearchResult| {
-            let url = user_url(&result.record.user);
+            let url = user_url(&result.user);
             (result, url)
         };
         self.users = results.users.into_iter().map(with_url).collect();

@@ -9,6 +9,7 @@ mod audit_notes;
 mod authorities;
 mod breach;
 mod browser;
+mod budgets;
 mod bundles;
 mod captcha;
 mod company_year;

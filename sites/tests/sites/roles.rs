@@ -76,7 +76,7 @@ pub(crate) async fn signed_in(world: &World, name: &str) -> Browser {
 }
 
 /// Fills in a route's path. A route about a policy gets the first policy.
-fn address(path: &str) -> String {
+pub(crate) fn address(path: &str) -> String {
     let path = if path.starts_with("/admin/policies") || path.starts_with("/admin/safeguards") {
         path.replace("{id}", &POLICY.to_string())
     } else {

@@ -64,7 +64,9 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     let key = add_app(&browser, &site, "alice").await;
     add_app(&browser, &site, "bob").await;
     let report = world.realm.passquorum(2, &["report", "methods", "--json"]).await.unwrap();
-    assert_eq!(parse(&report).unwrap(), json!({ "seen": 1, "found": 0, "failed": 0, "users": [] }));
+    let mut report = parse(&report).unwrap();
+    assert!(report["listed_at"].take().is_number());
+    assert_eq!(report, json!({ "seen": 1, "found": 0, "failed": 0, "users": [], "listed_at": null }));
 
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
     browser.fill("User name", "hugo").await.unwrap();

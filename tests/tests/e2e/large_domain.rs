@@ -233,6 +233,16 @@ async fn set_up() -> Company {
 }
 
 #[tokio::test]
+async fn no_job_costs_more_than_in_a_small_domain() {
+    let small = crate::budgets::measure(200).await;
+    let [large, small] = [crate::budgets::measure(USERS).await, small].map(|mut costs| {
+        costs.retain(|(job, _)| !crate::budgets::is_listing(job));
+        costs
+    });
+    crate::budgets::assert_within(&large, &small);
+}
+
+#[tokio::test]
 async fn no_job_costs_more_than_two_listings() {
     let mut company = set_up().await;
     for name in ["alice", "bob"] {

@@ -18,6 +18,7 @@ mod activities;
 mod api_examples;
 mod attempts;
 mod backup;
+mod budgets;
 mod client_hint;
 mod config;
 mod connected_systems;

@@ -34,6 +34,7 @@ const OURS: &[(&str, &[&str])] = &[
         &["passquorum-language", "passquorum-offline", "passquorum-rules", "passquorum-text"],
     ),
     ("passquorum-containment", &[]),
+    ("passquorum-request-cache", &[]),
     ("passquorum-storage", &[]),
     ("passquorum-raft", &["passquorum-domain", "passquorum-storage"]),
     (
@@ -43,6 +44,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-client",
             "passquorum-containment",
             "passquorum-offline",
+            "passquorum-request-cache",
             "passquorum-rules",
             "passquorum-samr",
             "passquorum-text",
@@ -55,6 +57,7 @@ const OURS: &[(&str, &[&str])] = &[
         "passquorum-sites-engine",
         &[
             "passquorum-containment",
+            "passquorum-request-cache",
             "passquorum-table",
             "passquorum-domain",
             "passquorum-factors",

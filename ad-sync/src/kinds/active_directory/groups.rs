@@ -15,7 +15,7 @@ use passquorum_domain::ports::DirectoryErrorKind;
 use std::collections::BTreeSet;
 
 /// The user's security groups, also nested and primary ones. It needs a right to read it, and a global catalog.
-const TOKEN_GROUPS: &str = "tokenGroups";
+pub(super) const TOKEN_GROUPS: &str = "tokenGroups";
 /// The bit of `groupType` that a distribution group lacks.
 pub(super) const SECURITY_ENABLED: i64 = 0x8000_0000;
 pub(super) const MAX_FILTER_TERMS: usize = 50;
@@ -42,6 +42,57 @@ pub(crate) async fn members_filter(
     let sids = std::iter::once(&object).chain(&nested).filter_map(|group| group.values("objectSid").pop());
     let primary = sids.filter_map(relative_id).map(filter::primary_group);
     Ok(filter::any_of(std::iter::once(chain).chain(primary)))
+}
+
+/// The same as several conditions with an index, for a list of the members. Samba has none for `memberOf`, so that is asked only where `member` may not show all.
+pub(crate) async fn member_conditions(
+    connection: &LdapConnection,
+    group: &DistinguishedName,
+) -> Result<Vec<String>, LdapRequestError> {
+    let by_name = |name: &str| filter::equal("distinguishedName", name);
+    let (mut terms, mut visited, mut pending) = (BTreeSet::new(), BTreeSet::new(), vec![group.clone()]);
+    while let Some(group) = pending.pop() {
+        if !visited.insert(group.normalized()) {
+            continue;
+        }
+        let direct = read_members(connection, &group)
+            .await?
+            .ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
+        terms.extend(direct.number.and_then(|rid| rid.try_into().ok()).map(filter::primary_group));
+        let mut unseen: BTreeSet<_> = direct.names.iter().map(String::as_str).collect();
+        let mut inner = Vec::new();
+        for filter in any_of_batches(direct.names.iter().map(|name| by_name(name))) {
+            for member in connection.search_all(connection.domain(), &filter, &["objectClass"]).await? {
+                unseen.remove(member.dn());
+                if member.texts("objectClass").iter().any(|class| class == "group") {
+                    inner.push(member);
+                } else {
+                    terms.insert(by_name(member.dn()));
+                }
+            }
+        }
+        if direct.names.is_empty() || !unseen.is_empty() {
+            // A global catalog has the groups of other domains in the `memberOf` of this domain's users and groups.
+            let links =
+                unseen.into_iter().chain([group.as_str()]).map(|name| filter::equal("memberOf", name));
+            let links: Vec<_> = links.collect();
+            for filter in any_of_batches(links.iter().cloned()) {
+                inner.extend(
+                    connection
+                        .search_all(connection.domain(), &filter::groups_where(&filter), &["1.1"])
+                        .await?,
+                );
+            }
+            terms.extend(links);
+        }
+        pending.extend(inner.iter().filter_map(|inner| DistinguishedName::parse(inner.dn()).ok()));
+    }
+    Ok(any_of_batches(terms.into_iter()))
+}
+
+fn any_of_batches(terms: impl Iterator<Item = String>) -> Vec<String> {
+    let terms: Vec<_> = terms.collect();
+    terms.chunks(MAX_FILTER_TERMS).map(|batch| filter::any_of(batch.iter().cloned())).collect()
 }
 
 /// What a group's own entry says of its members. They are read in ranges, since one answer may not hold them all.

@@ -7,15 +7,13 @@ use super::password_rules;
 use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor};
 use super::state::{ACCOUNT_DISABLED, NEVER_EXPIRES_FLAGS};
 use crate::connection::bind_answer::BindAnswer;
-use crate::connection::{
-    AttributeChange, LdapConnection, LdapEntry, NO_SUCH_OBJECT, POLICY_HINTS_OID, guid_dn,
-};
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry, POLICY_HINTS_OID, guid_dn};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::{find, identity};
 use futures::future::{join, ready};
-use ldap3::Scope;
+
 use ldap3::controls::RawControl;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::ObjectGuid;
@@ -158,19 +156,7 @@ pub(crate) async fn may_change(
     connection: &LdapConnection,
     guid: ObjectGuid,
 ) -> Result<bool, LdapRequestError> {
-    let dn = guid_dn(guid);
-    let controls = vec![security::dacl_control()];
-    let found = connection
-        .search_with_controls(
-            &dn,
-            Scope::Base,
-            connection.schema().user_filter,
-            &[security::DESCRIPTOR_ATTR],
-            1,
-            controls,
-        )
-        .await?;
-    Ok(found.first().is_none_or(has_right_to_change))
+    Ok(has_right_to_change(&identity::read_entry(connection, guid, &[security::DESCRIPTOR_ATTR]).await?))
 }
 
 fn has_right_to_change(user: &LdapEntry) -> bool {
@@ -189,27 +175,14 @@ pub(crate) async fn read_owner(
     origin: ResponseOrigin<'_>,
     guid: ObjectGuid,
 ) -> Result<PasswordOwner, LdapRequestError> {
-    let dn = guid_dn(guid);
-    let controls = vec![security::dacl_control()];
     let attributes = [
         find::record_attributes(dialect).as_slice(),
         &[security::DESCRIPTOR_ATTR, password_rules::RESULTANT_PSO],
     ]
     .concat();
-    let user = connection.search_with_controls(
-        &dn,
-        Scope::Base,
-        connection.schema().user_filter,
-        &attributes,
-        1,
-        controls,
-    );
+    let user = identity::read_entry(connection, guid, &attributes);
     let (user, domain_rules) = join(user, password_rules::read_for_domain(connection)).await;
-    let user = match user {
-        Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => None,
-        found => found?.into_iter().next(),
-    };
-    let user = user.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
+    let user = user?;
     Ok(PasswordOwner {
         record: find::load_record(dialect, connection, origin, &user).await?,
         may_change: has_right_to_change(&user),

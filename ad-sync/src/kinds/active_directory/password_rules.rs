@@ -14,6 +14,18 @@ use passquorum_domain::types::time::Span;
 const DOMAIN_PASSWORD_COMPLEX: i64 = 0x1;
 pub(super) const RESULTANT_PSO: &str = "msDS-ResultantPSO";
 
+/// Each is read whole, so that a request reads it once.
+const DOMAIN_ATTRS: &[&str] =
+    &["minPwdLength", "pwdProperties", "pwdHistoryLength", "minPwdAge", "maxPwdAge", "lockoutThreshold"];
+const PSO_ATTRS: &[&str] = &[
+    "msDS-MinimumPasswordLength",
+    "msDS-PasswordComplexityEnabled",
+    "msDS-PasswordHistoryLength",
+    "msDS-MinimumPasswordAge",
+    "msDS-MaximumPasswordAge",
+    "msDS-LockoutThreshold",
+];
+
 pub(crate) async fn read(
     connection: &LdapConnection,
     guid: ObjectGuid,
@@ -29,11 +41,9 @@ pub(super) async fn read_for_user(
     domain_rules: impl Future<Output = Result<DomainPasswordRules, LdapRequestError>>,
 ) -> Result<DomainPasswordRules, LdapRequestError> {
     let Some(pso) = resultant_pso(user) else { return domain_rules.await };
-    let attributes =
-        ["msDS-MinimumPasswordLength", "msDS-PasswordComplexityEnabled", "msDS-PasswordHistoryLength"];
     // To an account without the right to read the object it does not exist; without the right to read its attributes
     // they are empty.
-    let entry = connection.read(pso.as_str(), filter::ANY_OBJECT, &attributes).await?;
+    let entry = connection.read(pso.as_str(), filter::ANY_OBJECT, PSO_ATTRS).await?;
     match entry.as_ref().and_then(|entry| parse_pso(connection, entry, &pso)) {
         Some(rules) => Ok(rules),
         None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..domain_rules.await? }),
@@ -90,11 +100,13 @@ async fn read_setting(
     [pso_attribute, domain_attribute]: [&str; 2],
 ) -> Result<Option<i64>, LdapRequestError> {
     if let Some(pso) = pso
-        && let Some(value) = read_number(connection, pso.as_str(), pso_attribute).await?
+        && let Some(entry) = connection.read(pso.as_str(), filter::ANY_OBJECT, PSO_ATTRS).await?
+        && let Some(value) = entry.number(pso_attribute)
     {
         return Ok(Some(value));
     }
-    read_number(connection, connection.domain(), domain_attribute).await
+    let domain = connection.read(connection.domain(), filter::ANY_OBJECT, DOMAIN_ATTRS).await?;
+    Ok(domain.and_then(|entry| entry.number(domain_attribute)))
 }
 
 /// An age in units of 100 ns.
@@ -121,15 +133,6 @@ fn resultant_pso(user: &LdapEntry) -> Option<DistinguishedName> {
     DistinguishedName::parse(user.text(RESULTANT_PSO)?).ok()
 }
 
-async fn read_number(
-    connection: &LdapConnection,
-    dn: &str,
-    attribute: &str,
-) -> Result<Option<i64>, LdapRequestError> {
-    let entry = connection.read(dn, filter::ANY_OBJECT, &[attribute]).await?;
-    Ok(entry.and_then(|entry| entry.number(attribute)))
-}
-
 fn parse_pso(
     connection: &LdapConnection,
     entry: &LdapEntry,
@@ -148,8 +151,7 @@ fn parse_pso(
 pub(super) async fn read_for_domain(
     connection: &LdapConnection,
 ) -> Result<DomainPasswordRules, LdapRequestError> {
-    let attributes = ["minPwdLength", "pwdProperties", "pwdHistoryLength"];
-    let head = connection.read(connection.domain(), filter::ANY_OBJECT, &attributes).await?;
+    let head = connection.read(connection.domain(), filter::ANY_OBJECT, DOMAIN_ATTRS).await?;
     let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     Ok(DomainPasswordRules {
         source: RulesSource::Domain,

@@ -1,12 +1,9 @@
 //! Reads and builds security descriptors in self-relative form (MS-DTYP 2.4.6) and decides whether they grant a right to a token.
 //! It reads only the owner and the discretionary list, with object entries and the flags of inheritance.
 
-use ldap3::controls::RawControl;
+pub(crate) use crate::connection::descriptor::{DESCRIPTOR_ATTR, dacl_and_owner_control, dacl_control};
 use std::collections::BTreeSet;
 use uuid::Uuid;
-
-/// The attribute with an object's descriptor.
-pub(crate) const DESCRIPTOR_ATTR: &str = "nTSecurityDescriptor";
 
 // MS-DTYP 2.4.4.1
 const ACCESS_ALLOWED_ACE_TYPE: u8 = 0;
@@ -17,18 +14,6 @@ const ACCESS_ALLOWED_CALLBACK_ACE_TYPE: u8 = 9;
 const ACCESS_DENIED_CALLBACK_ACE_TYPE: u8 = 10;
 const ACCESS_ALLOWED_CALLBACK_OBJECT_ACE_TYPE: u8 = 11;
 const ACCESS_DENIED_CALLBACK_OBJECT_ACE_TYPE: u8 = 12;
-
-/// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
-/// needs more rights.
-pub(crate) fn dacl_control() -> RawControl {
-    let value = vec![0x30, 0x03, 0x02, 0x01, 0x04];
-    RawControl { ctype: "1.2.840.113556.1.4.801".to_owned(), crit: true, val: Some(value) }
-}
-
-/// Requests the owner too, which takes the same right.
-pub(super) fn dacl_and_owner_control() -> RawControl {
-    RawControl { val: Some(vec![0x30, 0x03, 0x02, 0x01, 0x05]), ..dacl_control() }
-}
 
 pub(super) fn owner_sid(descriptor: &[u8]) -> Option<&[u8]> {
     let offset = usize::try_from(u32_at(descriptor, 4)?).ok().filter(|offset| *offset != 0)?;

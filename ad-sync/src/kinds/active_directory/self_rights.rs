@@ -9,11 +9,12 @@ use super::schema_ids;
 use super::security::{
     self, AccessDecision, DESCRIPTOR_ATTR, SecurityDescriptor, WRITE_DAC, WRITE_OWNER, WRITE_PROPERTY,
 };
-use crate::connection::{LdapConnection, filter, guid_dn};
+use crate::connection::{LdapConnection, filter};
 use crate::error::LdapRequestError;
+use crate::users::identity;
 use crate::users::versions::SCHEMA_CONTEXT_ATTR;
 use futures::future::join3;
-use ldap3::Scope;
+
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::DirectoryErrorKind;
 use uuid::Uuid;
@@ -28,19 +29,10 @@ pub(crate) async fn may_write(
     guid: ObjectGuid,
     attribute: &str,
 ) -> Result<bool, LdapRequestError> {
-    let dn = guid_dn(guid);
-    let controls = vec![security::dacl_and_owner_control()];
-    let search = connection.search_with_controls(
-        &dn,
-        Scope::Base,
-        filter::ANY_OBJECT,
-        &[DESCRIPTOR_ATTR],
-        1,
-        controls,
-    );
-    let (entries, token, ids) =
-        join3(search, groups::read_token(connection, guid), read_schema_ids(connection, attribute)).await;
-    let user = entries?.pop().ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
+    let user = identity::read_entry(connection, guid, &[DESCRIPTOR_ATTR]);
+    let (user, token, ids) =
+        join3(user, groups::read_token(connection, guid), read_schema_ids(connection, attribute)).await;
+    let user = user?;
     let ids = ids?;
     let mut token = token?;
     token.extend(ANY_USER_SIDS.into_iter().chain(LOGON_SIDS).map(Vec::from));

@@ -57,6 +57,9 @@ pub struct ReportArgs {
     /// Only rows whose detail has all these words, such as a ticket number.
     #[arg(long)]
     pub words: Option<String>,
+    /// Read the directory again. Otherwise the users can be those of an hour ago.
+    #[arg(long)]
+    pub fresh: bool,
     /// Save the report in this file, whose name ends with .csv or .xlsx.
     #[arg(long = "out", alias = "file", conflicts_with = "json")]
     pub file: Option<PathBuf>,

@@ -4,6 +4,7 @@ use super::{CliError, data_dir, eprint_line, escape_controls, print_line, print_
 use crate::cli::args::{ReportArgs, ReportsCommand};
 use crate::cli::client::LocalClient;
 use crate::host::secret_file;
+
 use passquorum_sites::api::types::{ReportResponse, ReportsResponse};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -29,11 +30,14 @@ pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
 }
 
 async fn run_report(args: ReportArgs) -> Result<(), CliError> {
-    let ReportArgs { output, report, from, to, policy, domain, ou, user, action, words, file } = args;
-    let request = json!({
-        "report": report, "from": from, "to": to, "policy": policy, "domain": domain, "unit": ou, "name": user, "action": action,
-        "words": words, "file": file.as_deref().map(file_format).transpose()?,
+    let ReportArgs { output, report, from, to, policy, domain, ou, user, action, words, fresh, file } = args;
+    let mut request = json!({
+            "report": report, "from": from, "to": to, "policy": policy, "domain": domain, "unit": ou, "name": user, "action": action,
+            "words": words, "file": file.as_deref().map(file_format).transpose()?,
     });
+    if let Some(request) = request.as_object_mut().filter(|_| fresh) {
+        request.insert("fresh".to_owned(), true.into());
+    }
     let mut download =
         LocalClient::new(data_dir(&output.local.dir)?).stream_post("/api/v1/reports/run", &request).await?;
     let mut body = Vec::new();
@@ -53,7 +57,8 @@ async fn run_report(args: ReportArgs) -> Result<(), CliError> {
     print_response(
         &output,
         serde_json::from_slice(&body)?,
-        |ReportResponse { title, columns, rows, warnings, .. }| {
+        |ReportResponse { title, columns, rows, warnings, listed_at, .. }| {
+            super::profiles::methods::print_age(listed_at);
             warnings
                 .iter()
                 .for_each(|warning| eprint_line(&format!("warning: {}", escape_controls(warning))));

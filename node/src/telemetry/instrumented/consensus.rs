@@ -73,6 +73,7 @@ impl Consensus for InstrumentedConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let steps = command.action.parts().map(CommandMetric::for_action).enumerate();
         let metrics: Vec<_> = steps.filter(|(_, metric)| !matches!(metric, CommandMetric::Nothing)).collect();
+        tracing::trace!("commit");
         let started = Instant::now();
         let span = tracing::info_span!(target: otlp::TRACE_TARGET, "propose", result = Empty, error = Empty);
         let response = self.inner.propose(command).instrument(span.clone()).await;
@@ -94,6 +95,9 @@ impl Consensus for InstrumentedConsensus {
     }
 
     async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
+        if consistency == Consistency::Linearizable {
+            tracing::trace!("linearizable read");
+        }
         self.inner.read(consistency).await
     }
 

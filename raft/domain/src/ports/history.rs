@@ -193,6 +193,10 @@ pub trait History: Send + Sync {
 
     async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError>;
 
+    async fn unmasked_user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
+        self.user(subject).await
+    }
+
     /// Like [`Self::read_entries`], with notes even if the realm's database has none.
     async fn unmasked_entries(
         &self,

@@ -25,7 +25,7 @@ pub struct ListedUser {
     pub password_set: Option<Timestamp>,
     /// Its stored flags and dates. What the controller would have to compute, such as a lock, is left out.
     pub status: AccountStatus,
-    /// Whether Active Directory protects the account.
+    /// Whether Active Directory protects the account. A list of one group's members goes by the entry alone.
     pub is_protected: bool,
     pub profile: Option<ProfileValue>,
     /// The last part of its SID, a detail that only Microsoft's directories have.

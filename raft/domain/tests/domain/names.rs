@@ -67,3 +67,16 @@ proptest! {
         prop_assert_eq!(typed(&one, &ways.0).is_within(&typed(&other, &ways.1)), is_within);
     }
 }
+
+proptest! {
+    #[test]
+    fn plain_and_escaped_spellings_compare_alike(one in "[aB.]{1,2}( [aB]{1,2})?", other in "[ab, +\\\\]{1,5}") {
+        let escaped = |value: &str| String::from_iter(value.bytes().map(|byte| format!("\\{byte:02x}")));
+        let dn = |value: &str| DistinguishedName::parse(&format!("CN={value},DC=x")).unwrap();
+        prop_assert!(dn(&one).is_same(&dn(&escaped(&one.to_lowercase()))));
+        let words = |value: &str| value.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
+        prop_assert_eq!(dn(&one).is_same(&dn(&escaped(&other))), words(&one) == words(&other));
+        let inside_a_value = dn(&escaped(&format!("{other},CN={one}")));
+        prop_assert!(!inside_a_value.is_within(&dn(&one)));
+    }
+}

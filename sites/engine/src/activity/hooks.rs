@@ -80,6 +80,7 @@ pub(super) async fn execute(context: &RunContext<'_>, work: ActivityFuture) -> R
     let Some(command) = &hooks.command else { return Ok(with_values(values, work.await?)) };
     let command = prepare_pre_execute(context, script.run_command(command, FormInput::new(), values)).await?;
     request_state::invalidate();
+    passquorum_request_cache::clear();
     // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
     // already taken.
     tokio::spawn(execute_after_command(command, work).instrument(request_log::current_span()))

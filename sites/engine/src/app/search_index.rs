@@ -1,13 +1,13 @@
 //! A node's copy of what operators search in a domain whose controller searches slowly. Samba has no index for a part of a name, and
 //! Active Directory has one only for its beginning. In other domains it adds the names that differ in accents or apostrophes.
 //!
-//! Invariant: a book only proposes users. Whoever shows one of them reads the user and their policy from the directory again.
+//! Invariant: a book only proposes users. Whoever opens one of them reads the user and their policy from the directory again.
 
 use crate::ports::Ports;
 use crate::ports::listings::{ListedAccount, Listing, ListingContent};
 use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::{ObjectGuid, PersonQuery, UserRef, extract_digits};
+use passquorum_domain::directory::{ObjectGuid, PersonQuery, UserRecord, UserRef, extract_digits};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Span;
 use passquorum_text::fold_accents;
@@ -18,7 +18,7 @@ use tokio::time::timeout;
 
 /// A book replaces the searches of a domain when one of them takes this long.
 pub const SLOW_SEARCH_THRESHOLD: Span = Span(1000);
-const FRESHNESS: Freshness = Freshness::YoungerThan(Span::hours(1));
+
 /// The age at which a book no longer serves meanwhile. It outlasts a long weekend.
 const MAX_INDEX_AGE: Span = Span::days(5);
 /// How long a search waits for a book.
@@ -30,6 +30,8 @@ const MAX_USERS: usize = 500_000;
 #[derive(Clone)]
 pub struct SearchHit {
     pub user: UserRef,
+    /// As the directory has just shown them.
+    pub record: Option<UserRecord>,
     pub department: Option<String>,
     /// Users whose names begin with the words come first, then the display name decides.
     pub sort_key: (bool, String),
@@ -119,6 +121,7 @@ impl SearchIndex {
     fn to_hit(&self, entry: &SearchIndexEntry, is_infix: bool) -> SearchHit {
         SearchHit {
             user: UserRef { connection: self.connection, guid: entry.guid, dc: String::new() },
+            record: None,
             department: Some(entry.department.to_string()).filter(|department| !department.is_empty()),
             sort_key: (is_infix, entry.words.lines().nth(1).unwrap_or_default().to_owned()),
         }
@@ -150,15 +153,18 @@ impl SearchIndexCache {
     /// The book of any domain. It waits a short time for one that has to be read.
     pub async fn load(&self, ports: &Ports, connection: &DomainConnection) -> Option<Arc<SearchIndex>> {
         drop(
-            timeout(BUILD_TIMEOUT, listing::get(ports, connection, ListingContent::default(), FRESHNESS))
-                .await,
+            timeout(
+                BUILD_TIMEOUT,
+                listing::get(ports, connection, ListingContent::default(), Freshness::RECENT),
+            )
+            .await,
         );
         self.index_of_last_listing(ports, connection)
     }
 
     /// Also starts a listing, unless there is a recent one.
     pub fn mark_slow(&self, ports: &Ports, connection: &DomainConnection) {
-        drop(listing::get(ports, connection, ListingContent::default(), FRESHNESS));
+        drop(listing::get(ports, connection, ListingContent::default(), Freshness::RECENT));
         self.lock_slots().entry(connection.id).or_default().is_slow = true;
     }
 

@@ -56,7 +56,9 @@ pub async fn test_and_save(
         let revision = edit.commit(&ports, actor, &note).await?;
         Ok(TestedSave::Saved(ConfigChangeResponse { revision, plan }))
     };
-    tokio::spawn(save.in_current_span()).await.map_err(AppError::internal)?
+    tokio::spawn(crate::users::listing::Job::current().run(save).in_current_span())
+        .await
+        .map_err(AppError::internal)?
 }
 
 /// The setting of a target, and the name that tells it from others there. Servers that stand in for each other have no name.

@@ -3,12 +3,12 @@
 use crate::error::AppError;
 use crate::notify::{alerts, promise};
 use crate::ports::Ports;
-use crate::ports::listings::ListingContent;
-use crate::users::listing::{self, Freshness, Job};
-use crate::users::{objects, other_domains};
-use futures::future::{join, join_all};
+
+use crate::users::listing::{self, Freshness};
+use crate::users::{group_members, objects, other_domains};
+use futures::future::{join_all, join3};
 use passquorum_domain::config::{DomainConnection, NamedObject, ObjectPurpose, RealmConfig};
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -18,14 +18,17 @@ use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::task::JoinHandle;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 const NAME_INTERVAL: Duration = Duration::from_secs(20);
 const MEMBER_INTERVAL: Duration = Duration::from_secs(600);
-/// The timer rests this many times as long as a listing took.
+/// The leader replaces its listing at this age, so that reports and daily tasks find a recent one.
+const LISTING_AGE: Span = Span::minutes(48);
+/// The timers rest this many times as long as their last reading took.
 const REST_FACTOR: u32 = 40;
 /// How long an administrator waits for the record.
 const SAVE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -46,8 +49,6 @@ type TrackedNames = BTreeMap<DistinguishedName, TrackedKind>;
 enum MemberRefresh {
     NewGroups,
     AllGroups,
-    /// All, but a costly listing is not repeated soon.
-    Timer,
 }
 
 /// Runs until it is dropped, and works while this node leads.
@@ -61,11 +62,34 @@ pub async fn keep_updated(ports: Ports) {
     let members = async {
         loop {
             wait_for_turn(&ports).await;
-            refresh_with(&ports, MemberRefresh::Timer).await;
+            let started_at = Instant::now();
+            refresh(&ports).await;
+            sleep(MEMBER_INTERVAL.max(started_at.elapsed().saturating_mul(REST_FACTOR))).await;
+        }
+    };
+    let listings = async {
+        loop {
+            wait_for_turn(&ports).await;
+            renew_listings(&ports).await;
             sleep(MEMBER_INTERVAL).await;
         }
     };
-    let ((), ()) = join(names, members).await;
+    let ((), (), ()) = join3(names, members, listings).await;
+}
+
+async fn renew_listings(ports: &Ports) {
+    let Some(config) = ports.local_config() else { return };
+    for connection in config.user_connections().filter(|connection| config.may_serve_users_of(connection)) {
+        let is_due = listing::last(ports, connection)
+            .is_none_or(|last| ports.now().since(last.listed_at) >= LISTING_AGE);
+        if is_due
+            && !is_bind_refused(ports, connection)
+            && let Err(error) =
+                listing::get_configured(ports, &config, connection.id, Freshness::Resting(REST_FACTOR)).await
+        {
+            tracing::warn!(%error, domain = connection.alias, "cannot list the users");
+        }
+    }
 }
 
 async fn wait_for_turn(ports: &Ports) {
@@ -85,11 +109,7 @@ async fn wait_for_turn(ports: &Ports) {
 
 /// Brings the whole record up to date. A directory that fails keeps its part.
 pub async fn refresh(ports: &Ports) {
-    refresh_with(ports, MemberRefresh::AllGroups).await;
-}
-
-async fn refresh_with(ports: &Ports, members: MemberRefresh) {
-    track_all(ports, members).await;
+    track_all(ports, MemberRefresh::AllGroups).await;
     let unused = unused_records(&ports.consensus.local_state());
     for (connection, name) in unused {
         if let Err(error) =
@@ -271,12 +291,10 @@ async fn track_all(ports: &Ports, members: MemberRefresh) {
     join_all(rounds).await;
 }
 
-/// Goes on when the administrator stops waiting, since the members may take a long listing.
+/// Goes on when the administrator stops waiting, since a group may be large.
 fn track_in_background(ports: &Ports, connection: &DomainConnection, names: TrackedNames) -> JoinHandle<()> {
     let (ports, connection) = (ports.clone(), connection.clone());
-    tokio::spawn(
-        Job::current().run(async move { track(&ports, &connection, names, MemberRefresh::AllGroups).await }),
-    )
+    tokio::spawn(async move { track(&ports, &connection, names, MemberRefresh::AllGroups).await })
 }
 
 /// Failures are only logged: the probes report a directory that is down.
@@ -305,7 +323,7 @@ async fn try_track(
     let mut ids: Vec<_> = new_ids.values().copied().collect();
     ids.extend(names.keys().filter_map(|name| known.get(name)).map(|object| object.id));
     let found = directory.locate_objects(&ids, None).await?;
-    let mut groups = BTreeSet::new();
+    let mut groups = Vec::new();
     for (name, kind) in names {
         let stored = state.object_record(connection, name);
         let mut object = match (stored.or(known.get(name)), new_ids.get(name)) {
@@ -332,15 +350,13 @@ async fn try_track(
         }
         let is_due = stored.is_none() || members != MemberRefresh::NewGroups;
         if *kind == TrackedKind::GroupWithMembers && is_due && !object.is_deleted {
-            groups.insert(name.clone());
+            groups.push((name, object.id));
         }
     }
-    let freshness =
-        if members == MemberRefresh::Timer { Freshness::Resting(REST_FACTOR) } else { Freshness::Fresh };
-    if !groups.is_empty()
-        && let Err(error) = record_members(ports, domain, groups, freshness).await
-    {
-        tracing::warn!(%error, domain = domain.alias, "cannot record the members of groups");
+    for (name, id) in groups {
+        if let Err(error) = record_members(ports, connection, name, id).await {
+            tracing::warn!(%error, domain = domain.alias, group = %name, "cannot record the members of a group");
+        }
     }
     record_foreign_members(ports, connection).await
 }
@@ -365,29 +381,25 @@ async fn record_foreign_members(ports: &Ports, connection: ConnectionId) -> Resu
     Ok(())
 }
 
-/// A group that the listing lacks keeps its last known members.
+/// A group that cannot be read keeps its last known members.
 async fn record_members(
     ports: &Ports,
-    connection: &DomainConnection,
-    groups: BTreeSet<DistinguishedName>,
-    freshness: Freshness,
+    connection: ConnectionId,
+    name: &DistinguishedName,
+    id: ObjectGuid,
 ) -> Result<(), AppError> {
-    let content = ListingContent { groups: groups.clone(), ..ListingContent::default() };
-    let listing = listing::get(ports, connection, content, freshness).await?;
+    let Some(found) = group_members::read(ports, connection, name, KnownObject::MAX_MEMBERS + 1).await?
+    else {
+        return Ok(());
+    };
+    let members = (found.len() <= KnownObject::MAX_MEMBERS)
+        .then(|| found.iter().map(|member| member.user.guid).collect());
     let state = ports.current_state().await?;
-    for name in &groups {
-        let Some((object, listed)) = state.object_record(connection.id, name).zip(listing.members(name))
-        else {
-            continue;
-        };
-        let listed: BTreeSet<_> =
-            listed.map(|account| account.guid).take(KnownObject::MAX_MEMBERS + 1).collect();
-        let members = Some(listed).filter(|members| members.len() <= KnownObject::MAX_MEMBERS);
-        let is_same_group = listing.known.get(name).is_none_or(|earlier| earlier.id == object.id);
-        if is_same_group && members != object.members {
-            let change = TrackingChange::Observe(KnownObject { members, ..object.clone() });
-            ports.commit(Actor::Realm, action(connection.id, name, change)).await?;
-        }
+    if let Some(object) =
+        state.object_record(connection, name).filter(|object| object.id == id && object.members != members)
+    {
+        let change = TrackingChange::Observe(KnownObject { members, ..object.clone() });
+        ports.commit(Actor::Realm, action(connection, name, change)).await?;
     }
     Ok(())
 }

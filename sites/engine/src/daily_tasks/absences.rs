@@ -9,7 +9,7 @@ use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::is_exempt;
 use crate::profiles::removal;
-use crate::users::listing::Job;
+use crate::users::listing::{Freshness, Job};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::ports::DirectoryError;
@@ -42,7 +42,7 @@ pub(super) async fn clear_due_accounts(
     let Some(config) = state.config() else { return Ok(counts) };
     let Some(days) = config.general.leaver_days else { return Ok(counts) };
     let period = Span::days(days.into());
-    let accounts = Job::start().run(AccountListing::read(ports, config)).await?;
+    let accounts = Job::start().run(AccountListing::read(ports, config, Freshness::Fresh)).await?;
     let now = ports.now();
     let mut absences = find_absences(&state, &accounts, period, now);
 

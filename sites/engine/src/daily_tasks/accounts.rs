@@ -3,6 +3,7 @@
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users;
+use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::types::ids::KeyedHash;
@@ -19,12 +20,17 @@ pub(super) struct AccountListing {
 }
 
 impl AccountListing {
-    pub(super) async fn read(ports: &Ports, config: &RealmConfig) -> Result<Self, AppError> {
+    pub(super) async fn read(
+        ports: &Ports,
+        config: &RealmConfig,
+        freshness: Freshness,
+    ) -> Result<Self, AppError> {
         let mut listing = Self::default();
-        for source in users::listing::get_all(ports, config).await? {
+        for source in users::listing::get_all(ports, config, freshness).await? {
+            let subjects = users::Subjects::new(ports, source.connection.id);
             for account in &source.accounts {
                 let user = source.user(account);
-                let subject = users::subject(ports, &user)?;
+                let subject = subjects.of(account.guid)?;
                 if account.status.disabled {
                     listing.disabled.entry(subject).or_default().push(user);
                     listing.with_profile.extend(account.has_profile.then_some(subject));

@@ -17,7 +17,7 @@ pub(super) async fn list_candidates(
 ) -> Result<CandidateList, AppError> {
     let config = ports.current_config().await?;
     let survey =
-        UserSurvey::read(ports, &config, |id| id == connection, Freshness::Fresh).await.require_all()?;
+        UserSurvey::read(ports, &config, |id| id == connection, Freshness::RECENT).await.require_all()?;
     let (state, now) = (ports.consensus.local_state(), ports.now());
     let mut candidates = Vec::new();
     let mut too_new = 0;

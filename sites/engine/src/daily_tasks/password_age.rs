@@ -26,7 +26,7 @@ pub(super) async fn expire_passwords(
 ) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
     let may_be_old = |set_at| age::possible_expiries(&config, set_at).any(|end| end <= ports.now());
-    let listing = listing::get_configured(ports, &config, connection, Freshness::Fresh).await?;
+    let listing = listing::get_configured(ports, &config, connection, Freshness::RECENT).await?;
     let old = listing.accounts.iter().filter(|account| account.password_set.is_some_and(may_be_old));
     let candidates: Vec<_> = old.map(|account| listing.user(account)).collect();
     let mut counts = TaskCount::default();

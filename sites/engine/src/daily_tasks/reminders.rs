@@ -106,7 +106,8 @@ pub(super) async fn list_candidates(
     run: &TaskRun,
 ) -> Result<CandidateList, AppError> {
     let config = ports.current_config().await?;
-    let listing = listing::get_configured(ports, &config, connection, Freshness::Fresh).await?;
+    let listing = listing::get_configured(ports, &config, connection, Freshness::RECENT).await?;
+    let subjects = users::Subjects::new(ports, connection);
     let is_expiry = matches!(task, DailyTask::PasswordExpiry(_));
     let mut candidates = Vec::new();
     let mut too_new = 0;
@@ -120,7 +121,7 @@ pub(super) async fn list_candidates(
             too_new += u64::from(!is_expiry && account.created > Some(run.plan.until));
             continue;
         }
-        let subject = users::subject(ports, &listing.user(account))?;
+        let subject = subjects.of(account.guid)?;
         let is_selected =
             run.selection.as_ref().is_none_or(|selection| selection.may_include(subject, &account.dn));
         if is_selected && Some(subject) > run.cursor {

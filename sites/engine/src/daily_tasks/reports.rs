@@ -28,7 +28,7 @@ pub(super) async fn queue_emails(ports: &Ports, run: &TaskRun) -> Result<TaskCou
     let (report_settings, Some(settings)) = (&config.general.reports, &config.general.email) else {
         return Ok(TaskCount::default());
     };
-    census::refresh(ports, census::MAX_CENSUS_AGE).await?;
+    census::refresh(ports, census::CensusAge::Recent).await?;
     let today = Calendar::from_config(&config).day(run.started_at);
     for kind in &report_settings.mailed {
         let day = if kind.direction() == Some(PeriodDirection::Past) { today.plus(-1) } else { today };

@@ -13,7 +13,7 @@ use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppError> {
     let config = ports.current_config().await?;
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
-        user_count::take_census(ports, &config).await?;
+        user_count::take_census_with(ports, &config, crate::profiles::census::freshness(ports).await).await?;
     let local = ports.consensus.local_state();
     let served_users = || {
         census

@@ -3,6 +3,7 @@
 use super::accounts::AccountListing;
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::users::listing::Freshness;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskStep};
@@ -15,7 +16,14 @@ pub(super) async fn mark_tokens(ports: &Ports) -> Result<(), AppError> {
     if creators.is_empty() {
         return Ok(());
     }
-    let accounts = AccountListing::read(ports, config).await?;
+    let mut accounts = AccountListing::read(ports, config, Freshness::RECENT).await?;
+    // An account that seems to be gone cannot be read again by its key.
+    if creators
+        .iter()
+        .any(|(id, creator)| !accounts.enabled.contains(creator) && !state.has_creator_left(*id))
+    {
+        accounts = AccountListing::read(ports, config, Freshness::Fresh).await?;
+    }
     for (id, creator) in creators {
         let creator_left = !accounts.enabled.contains(&creator);
         if creator_left != state.has_creator_left(id) {

@@ -1,6 +1,6 @@
 //! The list of users who match a part of a name, email address, telephone number or department.
 //!
-//! Invariants: an operator's list has only users whom they may help; the slow search runs only if the quick one lists nobody, or on request;
+//! Invariants: an operator's list has only users whom they may help, or could at the last listing; the slow search runs only if the quick one lists nobody, or on request;
 //! a slow domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
@@ -11,6 +11,7 @@ use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
+use crate::profiles::survey::{SurveyedUser, UserSurvey};
 use crate::staff::sign_in;
 use crate::users;
 use crate::users::roles::GroupMember;
@@ -19,7 +20,7 @@ use crate::visitor::FormData;
 use crate::visitor::session::StaffSession;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, PersonQuery, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, PersonQuery, UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserCandidate};
 use passquorum_domain::state::audit::AuditEvent;
@@ -29,17 +30,26 @@ use std::sync::OnceLock;
 
 /// The most users in the list.
 const MAX_USERS: usize = 20;
-/// The most accounts that one search reads from a connection. Each costs a few requests, to find its policy.
+/// The most accounts that one search reads from a connection. Each that the listing lacks costs a few requests, to find its policy.
 const MAX_CANDIDATES: u32 = 100;
+/// More hits are judged by the listing.
+const MAX_HITS_TO_READ: usize = 3;
 /// How many accounts are checked at the same time. Other requests need connections to the controller too.
 const CONCURRENT_LOOKUPS: usize = 4;
 
+#[derive(Clone)]
 pub struct SearchResult {
     /// `ALIAS\account`.
     pub name: String,
+    pub user: UserRef,
+    pub display_name: String,
     pub department: Option<String>,
-    pub record: UserRecord,
+    pub email: Option<String>,
+    pub is_disabled: bool,
 }
+
+/// With the policy that serves the account, if any.
+type ResolvedHit<'s> = (Option<&'s ManagementPolicy>, SearchResult);
 
 #[derive(Default)]
 pub struct SearchResults {
@@ -186,7 +196,7 @@ impl<'s> SearchContext<'s> {
         let directory_label = (!index_hits.is_empty()).then_some(MessageKey("find-in-directory"));
         let quick_hits = [index_hits, self.search_directories(&unindexed, &quick).await].concat();
         if depth == SearchDepth::QuickFirst {
-            let results = self.filter_hits(quick_hits.clone()).await?;
+            let results = self.filter_hits(quick_hits.clone(), true).await?;
             if !results.users.is_empty() || unindexed.is_empty() {
                 let full_search_label =
                     if unindexed.is_empty() { directory_label } else { Some(MessageKey("find-further")) };
@@ -207,8 +217,10 @@ impl<'s> SearchContext<'s> {
             // A scan that stops early may miss what the index has found.
             all_hits.extend(quick_hits);
         }
-        let results =
-            SearchResults { full_search_label: directory_label, ..self.filter_hits(all_hits).await? };
+        let results = SearchResults {
+            full_search_label: directory_label,
+            ..self.filter_hits(all_hits, depth == SearchDepth::QuickFirst).await?
+        };
         Ok(if is_timed_out {
             SearchResults { incomplete: Some(IncompleteReason::TimedOut), ..results }
         } else {
@@ -224,8 +236,9 @@ impl<'s> SearchContext<'s> {
     ) -> Vec<Vec<SearchHit>> {
         let hit = |UserCandidate { record, attribute_values }| SearchHit {
             sort_key: (false, fold_accents(&record.display_name)),
-            user: record.user,
+            user: record.user.clone(),
             department: attribute_values.into_iter().next(),
+            record: Some(record),
         };
         let mut searches = Vec::new();
         for connection in connections {
@@ -245,16 +258,23 @@ impl<'s> SearchContext<'s> {
     }
 
     /// The first users by name whom the operator may help.
-    async fn filter_hits(&self, hits: Vec<Vec<SearchHit>>) -> Result<SearchResults, DirectoryError> {
+    async fn filter_hits(
+        &self,
+        hits: Vec<Vec<SearchHit>>,
+        uses_listing: bool,
+    ) -> Result<SearchResults, DirectoryError> {
         let is_truncated = hits.iter().any(|candidates| candidates.len() >= MAX_CANDIDATES as usize);
         let mut candidates = hits.concat();
         let mut seen = BTreeSet::new();
         candidates.retain(|candidate| seen.insert(self.config.user_id(&candidate.user)));
         candidates.sort_by(|left, right| left.sort_key.cmp(&right.sort_key));
+        let uses_listing = uses_listing && self.dn.is_none() && candidates.len() > MAX_HITS_TO_READ;
+        let listed = if uses_listing { self.resolve_listed(&candidates).await } else { BTreeMap::new() };
         let mut users = Vec::new();
         let mut allowed = BTreeMap::new();
         for chunk in candidates.chunks(CONCURRENT_LOOKUPS) {
-            let lookups: Vec<_> = chunk.iter().map(|candidate| self.resolve_hit(candidate)).collect();
+            let lookups: Vec<_> =
+                chunk.iter().map(|candidate| self.resolve_hit(candidate, &listed)).collect();
             for (policy, result) in try_join_all(lookups).await?.into_iter().flatten() {
                 let Some(operator) = &self.operator else {
                     users.push(result);
@@ -285,11 +305,46 @@ impl<'s> SearchContext<'s> {
         Ok(SearchResults { users, incomplete, full_search_label: None })
     }
 
-    /// The policy that serves an account, if any, and the account as that policy sees it.
+    /// The hits that a recent listing has, unless the search shows that they have changed since. Opening a user checks them again.
+    async fn resolve_listed(&self, hits: &[SearchHit]) -> BTreeMap<UserId, ResolvedHit<'s>> {
+        let (mut listed, config) = (BTreeMap::new(), self.config);
+        let guids = hits.iter().map(|hit| hit.user.guid).collect();
+        let Some(survey) = UserSurvey::at_hand(self.ports, config, guids) else { return listed };
+        let add = |surveyed: SurveyedUser<'_>| {
+            let (account, user) = (surveyed.account, surveyed.listing.user(surveyed.account));
+            let Some(hit) = hits.iter().find(|hit| hit.user.guid == user.guid) else { return };
+            let value = |name| account.values.get(name).map(str::to_owned);
+            let result = SearchResult {
+                name: surveyed.logon_name(),
+                user,
+                display_name: value("displayName").unwrap_or_else(|| account.name().to_owned()),
+                department: hit.department.clone(),
+                email: value("mail"),
+                is_disabled: account.status.disabled,
+            };
+            let is_unchanged = hit.record.as_ref().is_none_or(|found| {
+                (&found.dn, &found.display_name, &found.email, found.status.disabled)
+                    == (&account.dn, &result.display_name, &result.email, result.is_disabled)
+            });
+            if is_unchanged {
+                let policy = surveyed.policy().and_then(|policy| config.policy(policy.id));
+                listed.insert(config.user_id(&result.user), (policy, result));
+            }
+        };
+        // Without the realm key, reading the hits fails with the reason.
+        survey.for_each(self.ports, add).await.ok();
+        listed
+    }
+
+    /// The account as its policy sees it.
     async fn resolve_hit(
         &self,
         candidate: &SearchHit,
-    ) -> Result<Option<(Option<&'s ManagementPolicy>, SearchResult)>, DirectoryError> {
+        listed: &BTreeMap<UserId, ResolvedHit<'s>>,
+    ) -> Result<Option<ResolvedHit<'s>>, DirectoryError> {
+        if let Some(resolved) = listed.get(&self.config.user_id(&candidate.user)) {
+            return Ok(Some(resolved.clone()));
+        }
         // An address book proposes users of a domain that is down too.
         let read = users::find_by_ref(self.ports, self.config, &candidate.user).await;
         let Ok(Some(matches)) = read.map_err(|error| self.failure.set(error)) else { return Ok(None) };
@@ -302,8 +357,15 @@ impl<'s> SearchContext<'s> {
             serving => serving?,
         };
         let (policy, matched) = serving.unzip();
-        let record = UserRecord::clone(&matched.unwrap_or(&matches.first).record);
-        let name = logon_name(self.config, &record);
-        Ok(Some((policy, SearchResult { name, department: candidate.department.clone(), record })))
+        let record = &matched.unwrap_or(&matches.first).record;
+        let result = SearchResult {
+            name: logon_name(self.config, record),
+            user: record.user.clone(),
+            display_name: record.display_name.clone(),
+            department: candidate.department.clone(),
+            email: record.email.clone(),
+            is_disabled: record.status.disabled,
+        };
+        Ok(Some((policy, result)))
     }
 }

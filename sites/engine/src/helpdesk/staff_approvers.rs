@@ -6,7 +6,7 @@ use crate::error::AppError;
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users;
-use crate::users::listing::{self, Freshness, Job};
+use crate::users::group_members;
 use crate::users::roles::{GroupMember, may_help};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
@@ -28,7 +28,8 @@ use tokio::time::timeout;
 const MAX_APPROVERS: usize = 10;
 /// How long the operator waits for the directory.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(3);
-const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(2));
+/// Those of one group from whom they are drawn.
+const MAX_MEMBERS: usize = 1_000;
 /// All names must fit into the request's details.
 const MAX_NAME_CHARS: usize = 64;
 
@@ -91,7 +92,7 @@ impl ApproverSearch {
         Self { context: context.clone(), config, policy, user: user.record.clone(), subject: user.subject }
     }
 
-    /// None if the operator would have to wait for a first listing.
+    /// None if the directory is slow.
     pub(super) async fn find_in_time(&self) -> Option<Vec<StaffApprover>> {
         timeout(SEARCH_TIMEOUT, Box::pin(self.find())).await.ok()
     }
@@ -100,9 +101,7 @@ impl ApproverSearch {
     pub(super) async fn notify(self, found: Option<Vec<StaffApprover>>) {
         match found {
             Some(approvers) => self.notify_all(approvers).await,
-            None => drop(tokio::spawn(
-                Job::current().run(async move { self.notify_all(self.find().await).await }),
-            )),
+            None => drop(tokio::spawn(async move { self.notify_all(self.find().await).await })),
         }
     }
 
@@ -143,15 +142,15 @@ impl ApproverSearch {
         site: Site,
     ) -> Result<(), AppError> {
         let ports = &self.context.app.ports;
-        let listing = listing::get_configured(ports, &self.config, scope.connection, FRESHNESS).await?;
-        let mut members: Vec<_> = listing.members(&scope.group).into_iter().flatten().collect();
-        members.sort_by_key(|account| account.name());
+        let mut members = group_members::read(ports, scope.connection, &scope.group, MAX_MEMBERS)
+            .await?
+            .unwrap_or_default();
         // Otherwise the same few members of a large group would get every request.
         if members.len() > MAX_APPROVERS {
             members.sort_by_cached_key(|_| random_uuid(&*ports.entropy));
         }
         for member in members {
-            let approver = self.read_approver(&listing.user(member), scope, site).await?;
+            let approver = self.read_approver(&member.user, scope, site).await?;
             let is_new =
                 |approver: &StaffApprover| found.iter().all(|other| other.subject != approver.subject);
             found.extend(approver.filter(is_new));

@@ -6,7 +6,7 @@ use crate::locale::email::render_security_alert;
 use crate::notify;
 use crate::ports::Ports;
 use crate::users;
-use crate::users::listing::{self, Freshness};
+use crate::users::group_members;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::state::audit::Actor;
@@ -18,7 +18,8 @@ use tokio::time::timeout;
 const MAX_TEXT_CHARS: usize = 2_500;
 const MAX_NOTE_CHARS: usize = 400;
 const MAX_MAILBOXES: usize = 10;
-const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(1));
+/// Of one group, of whom some may have no address.
+const MAX_MEMBERS: usize = 1_000;
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Who has made a change. The audit knows a person only by a keyed hash, so their name comes with them.
@@ -73,9 +74,12 @@ async fn add_mailboxes(
     found: &mut Vec<EmailAddress>,
 ) -> Result<(), AppError> {
     for group in config.administrators.iter().filter(|group| group.role.is_full()) {
-        let listing = listing::get_configured(ports, config, group.connection, FRESHNESS).await?;
-        for member in listing.members(&group.group).into_iter().flatten() {
-            let Some(matches) = users::find_by_ref(ports, config, &listing.user(member)).await? else {
+        for member in group_members::read(ports, group.connection, &group.group, MAX_MEMBERS)
+            .await?
+            .into_iter()
+            .flatten()
+        {
+            let Some(matches) = users::find_by_ref(ports, config, &member.user).await? else {
                 continue;
             };
             let record = &matches.first.record;

@@ -88,7 +88,7 @@ impl Person {
     pub(super) async fn find_account(&mut self, ports: &Ports, input: &str) -> Result<(), AppError> {
         let config = ports.current_config().await?;
         let subject = self.removal.subject;
-        self.census = ports.history.unmasked_users().await?.into_iter().find(|user| user.subject == subject);
+        self.census = ports.history.unmasked_user(subject).await?;
         let name = self.census.as_ref().map_or(input, |user| user.name.as_str());
         let mut account = None;
         let mut is_name_reused = false;

@@ -11,8 +11,10 @@ use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_reports::CensusTimes;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
 
@@ -38,10 +40,13 @@ impl ListingContent {
     }
 }
 
+#[derive(Clone)]
 pub(crate) struct Listing {
     pub(crate) connection: DomainConnection,
     pub(crate) content: ListingContent,
     pub(crate) listed_at: Timestamp,
+    /// It has the profiles that the realm has written up to this record.
+    pub(crate) audit_seq: u64,
     pub(crate) ended_at: Instant,
     pub(crate) duration: Duration,
     /// The recorded ids at that time.
@@ -76,7 +81,7 @@ impl Listing {
     }
 }
 
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) struct ListedAccount {
     pub(crate) guid: ObjectGuid,
     pub(crate) relative_id: Option<u32>,
@@ -105,7 +110,7 @@ impl ListedAccount {
 }
 
 /// A user's attributes in one allocation. Each has a character for its name, and a NUL after its value.
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) struct PackedValues(Box<str>);
 
 impl PackedValues {
@@ -116,10 +121,12 @@ impl PackedValues {
     }
 
     pub(crate) fn new(values: &BTreeMap<&'static str, String>) -> Self {
-        let pack = |(name, value): (&&str, &String)| {
-            Some(format!("{}{}\0", Self::tag(name)?, value.replace('\0', "")))
-        };
-        Self(values.iter().filter_map(pack).collect::<String>().into())
+        let mut packed = String::with_capacity(values.values().map(|value| value.len() + 2).sum());
+        for (tag, value) in values.iter().filter_map(|(name, value)| Some((Self::tag(name)?, value))) {
+            packed.push(tag);
+            packed.extend(value.split('\0').chain(["\0"]));
+        }
+        Self(packed.into())
     }
 
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
@@ -137,11 +144,23 @@ pub(crate) struct ListingSlot {
     /// This and the next with the sequence number of their start.
     pub(crate) last: Option<(u64, Arc<Listing>)>,
     pub(crate) failure: Option<(u64, DirectoryError)>,
+    /// A draft of the connection may be listed at the same time.
+    under_way: Vec<Weak<ListingProgress>>,
+}
+
+pub(crate) struct ListingProgress {
+    alias: String,
+    pub(crate) users: AtomicUsize,
 }
 
 /// The listings of one node.
 #[derive(Clone, Default)]
-pub struct Listings(Arc<Mutex<BTreeMap<ConnectionId, ListingSlot>>>);
+pub struct Listings {
+    slots: Arc<Mutex<BTreeMap<ConnectionId, ListingSlot>>>,
+    /// When this node last made a census of them. The census itself has the time of its listings.
+    pub(crate) counted_at: Arc<AtomicU64>,
+    pub(crate) census_times: Arc<CensusTimes>,
+}
 
 impl Listings {
     pub(crate) fn with_slot<T>(
@@ -149,10 +168,27 @@ impl Listings {
         connection: ConnectionId,
         access: impl FnOnce(&mut ListingSlot) -> T,
     ) -> T {
-        access(self.0.lock().unwrap_or_else(PoisonError::into_inner).entry(connection).or_default())
+        access(self.slots.lock().unwrap_or_else(PoisonError::into_inner).entry(connection).or_default())
+    }
+
+    /// The listing is under way until the result is dropped.
+    pub(crate) fn begin(&self, connection: &DomainConnection) -> Arc<ListingProgress> {
+        let progress =
+            Arc::new(ListingProgress { alias: connection.alias.clone(), users: AtomicUsize::new(0) });
+        self.with_slot(connection.id, |slot| {
+            slot.under_way.retain(|other| other.strong_count() > 0);
+            slot.under_way.push(Arc::downgrade(&progress));
+        });
+        progress
+    }
+
+    /// The alias, and the users so far.
+    pub(crate) fn progress(&self, connection: ConnectionId) -> Option<(String, usize)> {
+        let progress = self.with_slot(connection, |slot| slot.under_way.iter().find_map(Weak::upgrade))?;
+        Some((progress.alias.clone(), progress.users.load(Ordering::Relaxed)))
     }
 
     pub(crate) fn retain(&self, keep: impl Fn(ConnectionId) -> bool) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).retain(|id, _| keep(*id));
+        self.slots.lock().unwrap_or_else(PoisonError::into_inner).retain(|id, _| keep(*id));
     }
 }

@@ -12,6 +12,8 @@ struct RequestState {
     /// Whether that was only this node's own state.
     is_assumed: bool,
     proposals: Vec<RequestId>,
+    /// Whether its first read does for all others.
+    reads_once: bool,
 }
 
 tokio::task_local! {
@@ -21,6 +23,15 @@ tokio::task_local! {
 /// Does the work of one request. Outside of it, and in tasks that it spawns, nothing is shared.
 pub(crate) fn scope<F: Future>(work: F) -> impl Future<Output = F::Output> {
     REQUEST.scope(RefCell::default(), work)
+}
+
+/// The same for a page that only shows things, and so waits for nobody's commit.
+pub fn read_once<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    REQUEST.scope(RefCell::new(RequestState { reads_once: true, ..RequestState::default() }), work)
+}
+
+pub(super) fn reads_once() -> bool {
+    with_request(|request| request.reads_once).unwrap_or(false)
 }
 
 fn with_request<T>(access: impl FnOnce(&mut RequestState) -> T) -> Option<T> {

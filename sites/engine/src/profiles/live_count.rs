@@ -13,7 +13,7 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 const MAX_COUNT_AGE: Span = Span::seconds(30);
-const MAX_LISTING_AGE: Span = Span::hours(1);
+
 /// After this an older listing is counted, and the new one serves the next visit.
 const LISTING_TIMEOUT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(2);
@@ -29,13 +29,7 @@ pub async fn count_registered(app: &App) -> Option<RegisteredCount> {
         }) {
             return *last;
         }
-        drop(
-            timeout(
-                LISTING_TIMEOUT,
-                UserSurvey::read(ports, &config, |_| true, Freshness::YoungerThan(MAX_LISTING_AGE)),
-            )
-            .await,
-        );
+        drop(timeout(LISTING_TIMEOUT, UserSurvey::read(ports, &config, |_| true, Freshness::RECENT)).await);
         *last = count(ports, &config).await;
         *last
     });

@@ -116,7 +116,7 @@ pub(crate) async fn count_able_users(
     if !ports.has_safe_defaults() {
         return Ok(None);
     }
-    let survey = UserSurvey::read(ports, config, |_| true, Freshness::Fresh).await;
+    let survey = UserSurvey::read(ports, config, |_| true, Freshness::RECENT).await;
     let last = ports.current_state().await?.statistics().and_then(|statistics| statistics.able_users.clone());
     let Some(listed_at) =
         survey.listings.iter().map(|listing| listing.listed_at).min().filter(|_| survey.left_out.is_empty())

@@ -13,6 +13,7 @@ use crate::users::objects::ListedMemberships;
 use crate::users::standing::{PolicyDecision, StandingFacts, UserStanding};
 use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMemberships, UserScope};
 use passquorum_domain::ports::DirectoryError;
@@ -27,6 +28,8 @@ pub(crate) struct UserSurvey<'c> {
     pub(crate) listings: Vec<Arc<Listing>>,
     /// The connections that could not be listed.
     pub(crate) left_out: Vec<(&'c DomainConnection, DirectoryError)>,
+    /// It passes only these users.
+    only: Option<Vec<ObjectGuid>>,
 }
 
 /// A user as the connection of their policy shows them, or else the first.
@@ -71,9 +74,25 @@ impl<'s> SurveyedUser<'s> {
     }
 }
 
+fn served_connections(config: &RealmConfig) -> impl Iterator<Item = &DomainConnection> {
+    let scopes = || config.policies.iter().flat_map(|policy| &policy.scope);
+    config
+        .connections
+        .iter()
+        .filter(move |connection| scopes().any(|scope| scope.connection == connection.id))
+}
+
 impl<'c> UserSurvey<'c> {
     pub(crate) fn new(config: &'c RealmConfig, listings: Vec<Arc<Listing>>) -> Self {
-        Self { config, listings, left_out: Vec::new() }
+        Self { config, listings, left_out: Vec::new(), only: None }
+    }
+
+    /// Of some users, without a wait. None unless each connection of a policy has a recent listing.
+    pub(crate) fn at_hand(ports: &Ports, config: &'c RealmConfig, users: Vec<ObjectGuid>) -> Option<Self> {
+        let listings: Vec<_> = served_connections(config)
+            .map(|connection| listing::at_hand(ports, config, connection))
+            .collect();
+        Some(Self { only: Some(users), ..Self::new(config, listings.into_iter().collect::<Option<_>>()?) })
     }
 
     /// Lists the selected connections of the policies, and those through which an earlier policy may serve the same users.
@@ -83,9 +102,7 @@ impl<'c> UserSurvey<'c> {
         is_selected: impl Fn(ConnectionId) -> bool,
         freshness: Freshness,
     ) -> Self {
-        let scopes = || config.policies.iter().flat_map(|policy| &policy.scope);
-        let mut connections: Vec<_> = config.connections.iter().collect();
-        connections.retain(|connection| scopes().any(|scope| scope.connection == connection.id));
+        let mut connections: Vec<_> = served_connections(config).collect();
         let selected: Vec<_> =
             connections.iter().copied().filter(|connection| is_selected(connection.id)).collect();
         connections.retain(|connection| {
@@ -132,13 +149,18 @@ impl<'c> UserSurvey<'c> {
             .collect();
         for listing in &self.listings {
             let own = &listing.connection;
+            let subjects = users::Subjects::new(ports, own.id);
+            let chosen: Option<Vec<_>> = self
+                .only
+                .as_ref()
+                .map(|only| only.iter().filter_map(|guid| listing.find(*guid).cloned()).collect());
             let mut same_directory: Vec<_> = views.iter().collect();
             same_directory.retain(|(other, _)| {
                 let other = &other.connection;
                 other.id == own.id
                     || (own.may_share_users(other) && config.directory_of(own) == config.directory_of(other))
             });
-            for accounts in listing.accounts.chunks(USERS_PER_TURN) {
+            for accounts in chosen.as_ref().unwrap_or(&listing.accounts).chunks(USERS_PER_TURN) {
                 for account in accounts {
                     let found = same_directory
                         .iter()
@@ -148,7 +170,7 @@ impl<'c> UserSurvey<'c> {
                     else {
                         continue;
                     };
-                    let subject = users::subject(ports, &listing.user(account))?;
+                    let subject = subjects.of(account.guid)?;
                     let mut facts = StandingFacts::new(
                         first,
                         state.claimed_groups(subject, now),

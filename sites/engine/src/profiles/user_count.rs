@@ -8,7 +8,7 @@ use super::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::users::listing::Freshness;
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
@@ -117,8 +117,17 @@ pub async fn take_census(
     ports: &Ports,
     config: &RealmConfig,
 ) -> Result<(UserCount, Vec<CensusUser>), AppError> {
-    let seen = ports.now();
-    let survey = UserSurvey::read(ports, config, |_| true, Freshness::Fresh).await;
+    take_census_with(ports, config, Freshness::Fresh).await
+}
+
+pub(crate) async fn take_census_with(
+    ports: &Ports,
+    config: &RealmConfig,
+    freshness: Freshness,
+) -> Result<(UserCount, Vec<CensusUser>), AppError> {
+    let survey = UserSurvey::read(ports, config, |_| true, freshness).await;
+    // With a later time, a user who was erased since the listing would get their name back.
+    let seen = survey.listings.iter().map(|listing| listing.listed_at).min().unwrap_or_default();
     let mut users = Vec::new();
     let on_user = |user: &SurveyedUser<'_>| {
         users.push(CensusUser {
@@ -154,9 +163,9 @@ pub async fn count_users(
     let report = |counts| async { sender.send(counts).await.map_err(|_| ProfileTaskError::Disconnected) };
     let mut reading = pin!(UserSurvey::read(ports, config, |_| true, Freshness::Fresh));
     let survey = loop {
-        match timeout(REPORT_INTERVAL, &mut reading).await {
-            Ok(survey) => break survey,
-            Err(_) => report(UserCount::new(config)).await?,
+        match listing::within(REPORT_INTERVAL, &mut reading).await {
+            Some(survey) => break survey,
+            None => report(UserCount::new(config)).await?,
         }
     };
     let mut people = Vec::new();

@@ -53,9 +53,10 @@ pub async fn find(ports: &Ports, config: &RealmConfig, table: &ReportData) -> Ha
         else {
             continue;
         };
+        let subjects = users::Subjects::new(ports, connection.id);
         names.extend(listing.accounts.iter().filter_map(|account| {
             let name = account.values.get("displayName")?;
-            let subject = users::subject(ports, &listing.user(account)).ok()?;
+            let subject = subjects.of(account.guid).ok()?;
             wanted.contains(&subject).then(|| (subject, name.to_owned()))
         }));
     }

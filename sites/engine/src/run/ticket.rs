@@ -277,12 +277,15 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
     request_state::invalidate();
-    tokio::spawn(open_and_execute(ports, change, work).instrument(request_log::current_span()))
-        .await
-        .unwrap_or_else(|error| {
-            tracing::error!(%error, "the task that changes the directory panicked");
-            Ok(TicketedOutcome::Unknown)
-        })
+    tokio::spawn(
+        passquorum_request_cache::scope(open_and_execute(ports, change, work))
+            .instrument(request_log::current_span()),
+    )
+    .await
+    .unwrap_or_else(|error| {
+        tracing::error!(%error, "the task that changes the directory panicked");
+        Ok(TicketedOutcome::Unknown)
+    })
 }
 
 async fn open_and_execute<T, E: HasErrorCode>(

@@ -44,7 +44,7 @@ async fn list_directories(
     config: &RealmConfig,
 ) -> Result<DirectoryListings, AppError> {
     let mut listings = DirectoryListings::new();
-    for source in listing::get_all(ports, config).await? {
+    for source in listing::get_all(ports, config, listing::Freshness::Fresh).await? {
         let listing = listings.entry(state.directory_of(config, &source.connection)).or_default();
         listing.is_in_use |= is_in_use(config, &source.connection);
         listing.ids.extend(source.accounts.iter().map(|account| account.guid));

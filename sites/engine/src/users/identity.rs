@@ -6,7 +6,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{NamingRoot, ObjectGuid, UserId, UserRecord, UserRef};
+use passquorum_domain::directory::{DirectoryId, NamingRoot, ObjectGuid, UserId, UserRecord, UserRef};
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, VaultError};
 use passquorum_domain::projections::findings::{Finding, FindingCode};
@@ -16,9 +16,10 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord};
 use passquorum_domain::state::recent_events::EventKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -28,18 +29,38 @@ const MAX_IDS_IN_NOTICE: usize = 20;
 
 /// The key of a user's credentials, counters, tickets and audit records.
 pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
-    let state = ports.consensus.local_state();
-    let bare = bare_key(ports, user.guid)?;
-    let id = user_id(&state, user);
-    let is_owner = match state.id_owner(bare) {
-        IdOwner::NotRecorded => config_for_user(&state, user).is_some(),
-        IdOwner::Directory(owner) => owner == id.directory,
-        IdOwner::Unknown => false,
-    };
-    if is_owner || planted::is_active(PlantedBug::ShareIdsAcrossDirectories) {
-        Ok(bare)
-    } else {
-        qualified_key(ports, id)
+    Subjects::new(ports, user.connection).of(user.guid)
+}
+
+/// The same for many users of one connection.
+pub(crate) struct Subjects<'p> {
+    ports: &'p Ports,
+    state: Arc<RealmState>,
+    directory: DirectoryId,
+    is_configured: bool,
+}
+
+impl<'p> Subjects<'p> {
+    pub(crate) fn new(ports: &'p Ports, connection: ConnectionId) -> Self {
+        let state = ports.consensus.local_state();
+        let any = UserRef { connection, guid: ObjectGuid([0; 16]), dc: String::new() };
+        let (directory, is_configured) =
+            (user_id(&state, &any).directory, config_for_user(&state, &any).is_some());
+        Self { ports, state, directory, is_configured }
+    }
+
+    pub(crate) fn of(&self, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
+        let bare = bare_key(self.ports, guid)?;
+        let is_owner = match self.state.id_owner(bare) {
+            IdOwner::NotRecorded => self.is_configured,
+            IdOwner::Directory(owner) => owner == self.directory,
+            IdOwner::Unknown => false,
+        };
+        if is_owner || planted::is_active(PlantedBug::ShareIdsAcrossDirectories) {
+            Ok(bare)
+        } else {
+            qualified_key(self.ports, UserId { directory: self.directory, guid })
+        }
     }
 }
 

@@ -1,7 +1,12 @@
 //! Gives callers the listing of a connection. They share it, and it goes on when a caller gives up.
 
+mod job;
+mod own_writes;
 mod reading;
 
+pub use job::Job;
+use job::next_sequence_number;
+pub(crate) use job::within;
 pub(crate) use reading::{configured_content, read_listing};
 
 use crate::error::AppError;
@@ -12,53 +17,19 @@ use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::{Span, Timestamp};
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::timeout_at;
 
+pub(crate) const RECENT_AGE: Span = Span::hours(1);
 /// A quicker listing is not worth a rest.
 const MIN_COSTLY_DURATION: Duration = Duration::from_millis(250);
 const MAX_REST: Duration = Duration::from_secs(24 * 3600);
 
-/// Orders the starts of jobs and listings, which a clock may not tell apart.
-fn next_sequence_number() -> u64 {
-    static SEQUENCE: AtomicU64 = AtomicU64::new(0);
-    SEQUENCE.fetch_add(1, Ordering::SeqCst)
-}
-
-/// A request or a round of tasks. Its parts share each listing that has started after it.
-#[derive(Clone)]
-pub struct Job {
-    number: u64,
-    started_at: Instant,
-    /// The time of an earlier listing that had to do.
-    fallback: Arc<OnceLock<Timestamp>>,
-}
-
-tokio::task_local! {
-    static JOB: Job;
-}
-
-impl Job {
-    #[must_use]
-    pub fn start() -> Self {
-        Self { number: next_sequence_number(), started_at: Instant::now(), fallback: Arc::default() }
-    }
-
-    pub(crate) fn current() -> Self {
-        JOB.try_with(Self::clone).unwrap_or_else(|_| Self::start())
-    }
-
-    pub fn run<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
-        JOB.scope(self, work)
-    }
-}
-
 /// A sentence for the reader if the present job has used an earlier listing.
 #[must_use]
 pub fn describe_age(ports: &Ports) -> Option<String> {
-    let listed_at = ports.zone().format(*Job::current().fallback.get()?);
+    let listed_at = ports.zone().format(*Job::current().shared.fallback.get()?);
     Some(format!("The directory is still being read, so this uses its users and groups of {listed_at}."))
 }
 
@@ -69,8 +40,14 @@ pub(crate) enum Freshness {
     /// The last one, once the job has taken this long. Without any, the caller goes on waiting.
     FreshWithin(Duration),
     YoungerThan(Span),
+    /// One under [`RECENT_AGE`] that began no earlier than this, unless somebody has started the job by hand.
+    RecentSince(Timestamp),
     /// One that has not yet rested this many times as long as it took.
     Resting(u32),
+}
+
+impl Freshness {
+    pub(crate) const RECENT: Self = Self::RecentSince(Timestamp(0));
 }
 
 #[derive(Clone)]
@@ -94,6 +71,12 @@ impl ListingRequest {
             || match self.freshness {
                 Freshness::Fresh | Freshness::FreshWithin(_) => false,
                 Freshness::YoungerThan(age) => self.ports.now().since(listing.listed_at) < age,
+                Freshness::RecentSince(at) => {
+                    !self.job.is_by_hand
+                        && at <= listing.listed_at
+                        && self.ports.now().since(listing.listed_at) < RECENT_AGE
+                        && own_writes::find_written(&self.ports.consensus.local_state(), listing).is_some()
+                }
                 Freshness::Resting(factor) => {
                     listing.duration >= MIN_COSTLY_DURATION
                         && listing.ended_at.elapsed() < listing.duration.saturating_mul(factor).min(MAX_REST)
@@ -161,16 +144,20 @@ pub(crate) fn get(
     let started = request.find_result().ok_or_else(|| tokio::spawn(Box::pin(request.clone().fulfil())));
     async move {
         let mut task = match started {
+            Ok(Ok(listing)) if matches!(freshness, Freshness::RecentSince(_)) => {
+                return Box::pin(own_writes::catch_up(&request.ports, listing)).await;
+            }
             Ok(result) => return result,
             Err(task) => task,
         };
+        request.job.record_wait(request.connection.id);
         let mut result = None;
         if let Freshness::FreshWithin(limit) = freshness {
             result = timeout_at(request.job.started_at + limit, &mut task).await.ok();
             let last =
                 request.ports.listings.with_slot(request.connection.id, |slot| request.last(slot).cloned());
             if let Some((_, last)) = last.filter(|_| result.is_none()) {
-                request.job.fallback.get_or_init(|| last.listed_at);
+                request.job.shared.fallback.get_or_init(|| last.listed_at);
                 return Ok(last);
             }
         }
@@ -191,7 +178,19 @@ pub(crate) fn last(ports: &Ports, connection: &DomainConnection) -> Option<Arc<L
     (listing.connection == *connection).then_some(listing)
 }
 
-/// The same with what this configuration needs.
+/// The last listing if it is recent and has what this configuration needs. Otherwise the next caller may find one.
+pub(crate) fn at_hand(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) -> Option<Arc<Listing>> {
+    let content = configured_content(config, connection.id);
+    drop(get(ports, connection, content.clone(), Freshness::RECENT));
+    last(ports, connection)
+        .filter(|last| last.content.covers(&content) && ports.now().since(last.listed_at) < RECENT_AGE)
+}
+
+/// Like [`get`], with what this configuration needs.
 pub(crate) async fn get_configured(
     ports: &Ports,
     config: &RealmConfig,
@@ -202,15 +201,19 @@ pub(crate) async fn get_configured(
     Ok(get(ports, connection, configured_content(config, id), freshness).await?)
 }
 
-/// Fresh listings of all directories. While one is down, the others are not listed again and again.
-pub(crate) async fn get_all(ports: &Ports, config: &RealmConfig) -> Result<Vec<Arc<Listing>>, AppError> {
+/// The listings of all directories. While one is down, the others are not listed again and again.
+pub(crate) async fn get_all(
+    ports: &Ports,
+    config: &RealmConfig,
+    freshness: Freshness,
+) -> Result<Vec<Arc<Listing>>, AppError> {
     let connections: Vec<_> = config.user_connections().map(|connection| connection.id).collect();
     for connection in &connections {
         ports.directories.open(*connection).await?.check_connection().await?;
     }
     let mut listings = Vec::new();
     for connection in connections {
-        listings.push(get_configured(ports, config, connection, Freshness::Fresh).await?);
+        listings.push(get_configured(ports, config, connection, freshness).await?);
     }
     Ok(listings)
 }

@@ -9,8 +9,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::known_objects::{KnownObject, KnownObjects};
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
-use tokio::sync::OnceCell;
+use std::sync::Arc;
 
 /// How often one request follows a rename.
 const MAX_RENAMES: usize = 2;
@@ -102,17 +101,6 @@ struct MembershipAnswer {
     memberships: ScopeMemberships,
 }
 
-type AnswersByUser = BTreeMap<(ConnectionId, ObjectGuid), Arc<OnceCell<Arc<MembershipAnswer>>>>;
-
-tokio::task_local! {
-    static REQUEST_ANSWERS: Arc<Mutex<AnswersByUser>>;
-}
-
-/// Does the work of one request, which reads each user's memberships once.
-pub(super) fn share_memberships<F: Future>(work: F) -> impl Future<Output = F::Output> {
-    REQUEST_ANSWERS.scope(REQUEST_ANSWERS.try_with(Arc::clone).unwrap_or_default(), work)
-}
-
 /// Looks for the ids only if a name does not lead to its recorded object, and asks again only after a rename that is not recorded yet.
 async fn ask_directory(
     known: &KnownObjects,
@@ -152,19 +140,14 @@ pub async fn read_memberships(
 ) -> Result<ScopeMemberships, DirectoryError> {
     let UserRef { connection, guid, .. } = user.user;
     let known = &state.known_objects(connection);
-    let shared = REQUEST_ANSWERS.try_with(|answers| {
-        Arc::clone(
-            answers.lock().unwrap_or_else(PoisonError::into_inner).entry((connection, guid)).or_default(),
-        )
-    });
     let mut answer = None;
-    if let Some((shared, config)) = shared.ok().zip(state.config()) {
+    if let Some(config) = state.config().filter(|_| passquorum_request_cache::is_active()) {
         let (all_groups, all_ous) = configured_names(config, connection);
         let [all_groups, all_ous] = [all_groups, all_ous].map(Vec::from_iter);
-        let read = shared
-            .get_or_try_init(|| Box::pin(ask_directory(known, directory, user, &all_groups, &all_ous)))
-            .await?;
-        answer = groups.iter().chain(ous).all(|name| read.names.contains(name)).then(|| Arc::clone(read));
+        let read = Box::pin(ask_directory(known, directory, user, &all_groups, &all_ous));
+        let read =
+            passquorum_request_cache::get_or_read(format!("memberships {connection} {guid}"), read).await?;
+        answer = groups.iter().chain(ous).all(|name| read.names.contains(name)).then_some(read);
     }
     let answer = match answer {
         Some(answer) => answer,

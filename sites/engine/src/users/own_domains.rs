@@ -15,7 +15,6 @@ use tokio::time::timeout;
 const TENANT_DOMAIN: &str = "onmicrosoft.com";
 /// How long a user waits for a listing before the last one has to do.
 const LISTING_TIMEOUT: Duration = Duration::from_secs(3);
-const REST_FACTOR: u32 = 1000;
 
 /// An address in each.
 pub(crate) struct OwnDomains(Vec<EmailAddress>);
@@ -37,8 +36,7 @@ impl OwnDomains {
 
     pub(crate) async fn read(ports: &Ports, config: &RealmConfig) -> Self {
         let requests = config.user_connections().map(|connection| async move {
-            let request =
-                listing::get(ports, connection, ListingContent::default(), Freshness::Resting(REST_FACTOR));
+            let request = listing::get(ports, connection, ListingContent::default(), Freshness::RECENT);
             timeout(LISTING_TIMEOUT, request)
                 .await
                 .ok()

@@ -102,10 +102,15 @@ async fn the_report_names_the_users_who_have_questions_and_nothing_else() {
     let api = realm().await;
     let (users, last) = report(&api).await;
     assert_eq!(users, ["EXAMPLE\\bob"]);
-    assert_eq!(last, json!({ "seen": 2, "found": 1, "failed": 0, "done": true }));
+    assert_eq!(
+        last,
+        json!({ "seen": 2, "found": 1, "failed": 0, "listed_at": api.world.ports().now(), "done": true })
+    );
     post(&api, "methods/remove", json!({ "name": "alice", "all": true })).await.turn();
     assert_eq!(report(&api).await.0, ["EXAMPLE\\alice", "EXAMPLE\\bob"]);
     api.world.directory.set_controller(Controller::Down);
+
+    api.world.clock.forward(passquorum_domain::types::time::Span::hours(1));
     let (users, last) = report(&api).await;
     assert_eq!(
         (users.len(), &last["failed"], &last["problems"][0]["user"]),

@@ -2,12 +2,19 @@
 
 use super::Api;
 use crate::browser::register;
+use crate::daily_tasks::hire;
 use crate::notify::enable_email;
+use axum::body::Body;
+use http::Request;
 use passquorum_domain::config::ReportKind;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::time::Span;
+use passquorum_sites::LocalOperator;
 use passquorum_sites_engine::users;
 use serde_json::{Value, json};
+use std::time::Duration;
+use tower::ServiceExt as _;
 
 #[tokio::test]
 async fn every_report_can_be_read_filtered_by_names_and_saved_and_each_reading_is_audited() {
@@ -70,7 +77,52 @@ async fn a_user_who_has_just_registered_leaves_the_report() {
         String::from_utf8_lossy(&response.body).contains("alice")
     };
     assert!(is_listed().await);
-    api.world.clock.forward(passquorum_domain::types::time::Span::minutes(1));
+    api.world.clock.forward(Span::minutes(1));
     register(&api.world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert!(!is_listed().await);
+}
+
+async fn lists(api: &Api, name: &str) -> bool {
+    let response = api.call("POST", "/api/v1/reports/run", &[], r#"{"report": "served-users"}"#).await;
+    response.json()["rows"].to_string().contains(name)
+}
+
+#[tokio::test]
+async fn a_report_has_the_users_of_the_last_hour_and_those_who_have_registered_since() {
+    let api = Api::new();
+    assert!(lists(&api, "alice").await);
+    let forward = |minutes| api.world.clock.forward(Span::minutes(minutes));
+    forward(1);
+    hire(&api.world, ["newcomer".to_owned()]);
+    forward(58);
+    assert!(!lists(&api, "newcomer").await);
+    forward(1);
+    assert!(lists(&api, "newcomer").await);
+
+    let bob = api.world.directory.user("bob");
+    api.world.directory.remove("bob");
+    forward(60);
+    assert!(!lists(&api, "bob").await);
+    api.world.directory.add(bob);
+    forward(1);
+    register(&api.world.node("n1"), "bob", "Bob-0ld-Secret").await;
+    assert!(lists(&api, "bob").await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_caller_who_sees_the_progress_of_a_listing_waits_for_it() {
+    for (path, body, answer) in [
+        ("/api/v1/reports/run", r#"{"report": "served-users"}"#, "alice"),
+        ("/api/v1/users/count", "", r#""done":true"#),
+    ] {
+        let api = Api::new();
+        *api.world.directory.0.listing_delay.lock().unwrap() = Some(Duration::from_secs(302));
+        let request = Request::builder().method(if body.is_empty() { "GET" } else { "POST" }).uri(path);
+        let request = request.header("prefer", "progress").extension(LocalOperator).body(Body::from(body));
+        let response = api.router.clone().oneshot(request.unwrap()).await.unwrap();
+        let text = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap();
+        let lines: Vec<_> = text.split(|byte| *byte == b'\n').map(String::from_utf8_lossy).collect();
+        assert_eq!(lines[..60], [r#"{"progress":"reading the users of EXAMPLE, 0 so far"}"#; 60], "{path}");
+        assert!(lines[60].contains(r#""status":200"#) && lines[61].contains(answer), "{:?}", &lines[60..]);
+    }
 }

@@ -96,7 +96,7 @@ async fn a_reused_name_lists_its_holders() {
         let world = World::new();
         let ports = world.ports();
         let config = ports.current_config().await.unwrap();
-        census::refresh(&ports, Span(0)).await.unwrap();
+        census::refresh(&ports, census::CensusAge::Fresh).await.unwrap();
         let find =
             async |name: &str| find_user(&ports, &config, name).await.unwrap().map_err(|error| error.message);
         let holders = [find("alice").await.unwrap(), find("bob").await.unwrap()];
@@ -107,7 +107,7 @@ async fn a_reused_name_lists_its_holders() {
         }
         world.directory.edit("bob", |user| user.record.account = "alice".to_owned());
         world.clock.forward(Span::minutes(1));
-        census::refresh(&ports, Span(0)).await.unwrap();
+        census::refresh(&ports, census::CensusAge::Fresh).await.unwrap();
         let refusal = find("alice").await.unwrap_err();
         assert!(
             refusal.contains(&format!(" {}, ", passquorum_reports::Calendar::from_config(&config))),

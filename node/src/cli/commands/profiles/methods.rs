@@ -7,6 +7,7 @@ use crate::cli::args::{
 use crate::cli::client::LocalClient;
 use crate::cli::commands::show::find_one;
 use crate::cli::commands::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::first_password::sending::SentLink;
 use passquorum_sites_engine::profiles::profile_tasks::{MethodsReportProgress, ReportedUser, UserProblem};
@@ -197,23 +198,32 @@ pub(in crate::cli::commands) async fn print_report(
             last = line;
         }
     }
-    let MethodsReportProgress { seen, found, failed, done: true, .. } = last else {
+    let MethodsReportProgress { seen, found, failed, listed_at, done: true, .. } = last else {
         return Err(CliError::unavailable("the connection to the node ended early; run the command again"));
     };
+    let verdict = match failed {
+        0 => Ok(()),
+        _ => Err(CliError::failed(format!(
+            "the report is incomplete: {failed} users or domains could not be read"
+        ))),
+    };
     if output.json {
-        print_line(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
-    } else if no_recovery_codes {
+        return print_line(&json!({ "seen": seen, "found": found, "failed": failed, "users": users, "listed_at": listed_at }).to_string()).and(verdict);
+    }
+    print_age(listed_at);
+    if no_recovery_codes {
         eprint_line(&format!("{found} of {seen} users had recovery codes and have none left"));
     } else {
         eprint_line(&format!(
             "{found} of {seen} users with a profile have security questions and nothing else"
         ));
     }
-    match failed {
-        0 => Ok(()),
-        _ => Err(CliError::failed(format!(
-            "the report is incomplete: {failed} users or domains could not be read"
-        ))),
+    verdict
+}
+
+pub(in crate::cli::commands) fn print_age(listed_at: Option<Timestamp>) {
+    if let Some(at) = listed_at {
+        eprint_line(&format!("note: the users were read from the directory at {}", utc::format(at)));
     }
 }
 

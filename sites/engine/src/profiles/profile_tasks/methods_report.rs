@@ -13,6 +13,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
 use std::pin::pin;
@@ -44,6 +45,9 @@ pub struct MethodsReportProgress {
     /// The problems since the last line.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<UserProblem>,
+    /// When the users were read from the directories.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub listed_at: Option<Timestamp>,
     pub done: bool,
 }
 
@@ -79,13 +83,16 @@ impl MethodsReport<'_> {
         connection: &DomainConnection,
         kind: MethodsReportKind,
     ) -> Result<(), ProfileTaskError> {
-        let mut reading = pin!(listing::get_configured(ports, config, connection.id, Freshness::Fresh));
+        let mut reading = pin!(listing::get_configured(ports, config, connection.id, Freshness::RECENT));
         let listing = loop {
-            match timeout(REPORT_INTERVAL, &mut reading).await {
-                Ok(listing) => break listing?,
-                Err(_) => self.send().await?,
+            match listing::within(REPORT_INTERVAL, &mut reading).await {
+                Some(listing) => break listing?,
+                None => self.send().await?,
             }
         };
+        let oldest = self.progress.listed_at.get_or_insert(listing.listed_at);
+        *oldest = listing.listed_at.min(*oldest);
+        let subjects = users::Subjects::new(ports, connection.id);
         let state = ports.current_state().await?;
         let is_about_codes = matches!(kind, MethodsReportKind::NoRecoveryCodes);
         for batch in listing.accounts.chunks(BATCH_SIZE) {
@@ -96,7 +103,7 @@ impl MethodsReport<'_> {
                     continue;
                 }
                 self.progress.seen += 1;
-                let (subject, name) = (users::subject(ports, &user)?, logon_name(connection, account.name()));
+                let (subject, name) = (subjects.of(user.guid)?, logon_name(connection, account.name()));
                 let has_credential = user_methods::has_usable_credential(&state, subject);
                 let is_reported = if is_about_codes {
                     // Only an empty set of recovery codes is unusable.
@@ -126,10 +133,10 @@ impl MethodsReport<'_> {
     }
 
     async fn send(&mut self) -> Result<(), ProfileTaskError> {
-        let MethodsReportProgress { seen, found, failed, .. } = self.progress;
+        let MethodsReportProgress { seen, found, failed, listed_at, .. } = self.progress;
         let progress = std::mem::replace(
             &mut self.progress,
-            MethodsReportProgress { seen, found, failed, ..MethodsReportProgress::default() },
+            MethodsReportProgress { seen, found, failed, listed_at, ..MethodsReportProgress::default() },
         );
         match timeout(LISTENER_TIMEOUT, self.sender.send(progress)).await {
             Ok(Ok(())) => Ok(()),

@@ -166,7 +166,7 @@ async fn list_selected(
         RemovalSelection::Group(group) => (group, UserFilter { member_of: Some(group.clone()), ..details }),
         RemovalSelection::Below(ou) => (ou, UserFilter { base: Some(ou.clone()), ..details }),
         RemovalSelection::Leavers { scope, config } => {
-            let listing = listing::get_configured(ports, config, connection.id, Freshness::Fresh).await?;
+            let listing = listing::get_configured(ports, config, connection.id, Freshness::RECENT).await?;
             let mut found = BTreeMap::new();
             for name in scope.allowed_groups.iter().chain(&scope.allowed_ous) {
                 // Continue with the groups and OUs that exist: their users have left in any case.

@@ -1,13 +1,14 @@
 //! Reads a listing: one pass over a directory's groups, and one over its users.
 
 use crate::ports::Ports;
-use crate::ports::listings::{ListedAccount, Listing, ListingContent, PackedValues};
+use crate::ports::listings::{ListedAccount, Listing, ListingContent, ListingProgress, PackedValues};
 use crate::users::directory_number;
 use crate::users::objects::{self, MembershipQuery};
 use crate::users::stored_profile;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, NormalizedDn, PersonQuery, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, NormalizedDn, PersonQuery, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::profile::ProfileValue;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
     Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter, UserPages,
@@ -15,6 +16,7 @@ use passquorum_domain::ports::{
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use tokio::time::Instant;
 
 /// The groups, OUs and attributes on which a configuration depends in the domain of this connection.
@@ -38,11 +40,13 @@ pub(crate) async fn read_listing(
     previous: Option<&Listing>,
 ) -> Result<Listing, DirectoryError> {
     let (started_at, listed_at) = (Instant::now(), ports.now());
+    let progress = ports.listings.begin(connection);
     let state = ports.consensus.local_state();
     let known = state.known_objects(connection.id);
     let mut connections = state.config().map(|config| config.connections.clone()).unwrap_or_default();
     connections.retain(|other| other.id != connection.id);
     connections.push(connection.clone());
+    let audit_seq = state.totals().audit_seq;
     drop(state);
     let [groups, ous] = [&content.groups, &content.ous].map(|names| Vec::from_iter(names.iter().cloned()));
     let names = [groups.as_slice(), &ous].concat();
@@ -60,6 +64,7 @@ pub(crate) async fn read_listing(
         groups.retain(|group| !pages.unknown_groups().contains(group));
         let reader = AccountReader {
             ports,
+            progress: &progress,
             connections: &connections,
             groups: &groups,
             ous: ous.iter().map(DistinguishedName::normalized).collect(),
@@ -91,6 +96,7 @@ pub(crate) async fn read_listing(
         connection: connection.clone(),
         content,
         listed_at,
+        audit_seq,
         ended_at: Instant::now(),
         duration: started_at.elapsed(),
         known,
@@ -117,6 +123,7 @@ pub(crate) async fn read_listing(
 
 struct AccountReader<'a> {
     ports: &'a Ports,
+    progress: &'a ListingProgress,
     connections: &'a [DomainConnection],
     groups: &'a [DistinguishedName],
     ous: Vec<NormalizedDn>,
@@ -135,6 +142,7 @@ impl AccountReader<'_> {
                     previous.and_then(|previous| previous.find(account.guid)).filter(|old| ***old == account);
                 accounts.push(unchanged.map_or_else(|| Arc::new(account), Arc::clone));
             }
+            self.progress.users.store(accounts.len(), Ordering::Relaxed);
         }
         Ok(accounts)
     }
@@ -144,10 +152,6 @@ impl AccountReader<'_> {
         let groups = self.groups.iter().map(|group| listed.groups.contains(group));
         let memberships = groups.chain(self.ous.iter().map(|ou| dn.is_within(ou))).enumerate();
         let member_of = memberships.filter(|(_, is_member)| *is_member).map(|(index, _)| index).collect();
-        let profile = listed
-            .profile
-            .as_ref()
-            .and_then(|value| stored_profile::open_listed(self.ports, &listed.user, value));
         listed.values.insert("sAMAccountName", listed.account.clone());
         let record = UserRecord {
             user: listed.user,
@@ -159,7 +163,7 @@ impl AccountReader<'_> {
             status: listed.status,
             password_set: listed.password_set,
         };
-        ListedAccount {
+        let account = ListedAccount {
             is_access_account: self
                 .connections
                 .iter()
@@ -172,18 +176,32 @@ impl AccountReader<'_> {
             password_set: listed.password_set,
             status: listed.status,
             is_protected: listed.is_protected,
-            has_profile: listed.profile.is_some(),
-            answers: profile
-                .as_ref()
-                .filter(|profile| profile.has_questions())
-                .map(|profile| profile.requirements),
-            is_address_guarded: profile
-                .as_ref()
-                .is_some_and(|registered| registered.profile.is_address_guarded),
-            has_private_address: profile
-                .is_some_and(|registered| registered.profile.private_address.is_some()),
+            has_profile: false,
+            answers: None,
+            is_address_guarded: false,
+            has_private_address: false,
             member_of,
             values: PackedValues::new(&listed.values),
-        }
+        };
+        with_profile(self.ports, account, &record.user, listed.profile.as_ref())
+    }
+}
+
+pub(super) fn with_profile(
+    ports: &Ports,
+    account: ListedAccount,
+    user: &UserRef,
+    value: Option<&ProfileValue>,
+) -> ListedAccount {
+    let profile = value.and_then(|value| stored_profile::open_listed(ports, user, value));
+    ListedAccount {
+        has_profile: value.is_some(),
+        answers: profile
+            .as_ref()
+            .filter(|profile| profile.has_questions())
+            .map(|profile| profile.requirements),
+        is_address_guarded: profile.as_ref().is_some_and(|registered| registered.profile.is_address_guarded),
+        has_private_address: profile.is_some_and(|registered| registered.profile.private_address.is_some()),
+        ..account
     }
 }

@@ -35,7 +35,7 @@ fn notes(scene: &Scene, after: u64) -> Vec<(String, String)> {
 }
 
 async fn take_census(scene: &Scene) {
-    census::refresh(&scene.world.ports(), Span(0)).await.unwrap();
+    census::refresh(&scene.world.ports(), census::CensusAge::Fresh).await.unwrap();
 }
 
 /// Does not use the product's list of places, which is under test.

@@ -9,7 +9,6 @@ use futures::future::{join, join_all};
 use passquorum_domain::config::{DomainConnection, ObjectPurpose, RealmConfig};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::timeout;
 
 /// No other caller could use this listing, so it ends with its request.
 const DRAFT_TIMEOUT: Duration = Duration::from_secs(40);
@@ -74,6 +73,7 @@ async fn list_connection(
         let directory = ports.directories.open_draft(draft).await?;
         listing::read_listing(ports, connection, &*directory, content, None).await
     };
-    let result = timeout(DRAFT_TIMEOUT, reading).await.map_err(|_| "the directory took too long")?;
+    listing::Job::current().record_wait(connection.id);
+    let result = listing::within(DRAFT_TIMEOUT, reading).await.ok_or("the directory took too long")?;
     result.map(Arc::new).map_err(|error| error.to_string())
 }
