@@ -155,7 +155,9 @@ async fn the_report_leaves_out_users_with_an_outside_factor() {
     api.world.set_steps(vec![proof("provider:sms"), reset()]);
     assert_eq!(report(&api).await.0, ["EXAMPLE\\bob"]);
     api.world.directory.edit("bob", |user| user.record.email = Some(NUMBER.into()));
-    assert_eq!(report(&api).await.1, json!({ "seen": 2, "found": 0, "failed": 0, "done": true }));
+    let last =
+        json!({ "seen": 2, "found": 0, "failed": 0, "listed_at": api.world.ports().now(), "done": true });
+    assert_eq!(report(&api).await.1, last);
 }
 
 #[tokio::test]
