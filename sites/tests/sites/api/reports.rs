@@ -114,6 +114,7 @@ async fn a_caller_who_sees_the_progress_of_a_listing_waits_for_it() {
     for (path, body, answer) in [
         ("/api/v1/reports/run", r#"{"report": "served-users"}"#, "alice"),
         ("/api/v1/users/count", "", r#""done":true"#),
+        ("/api/v1/methods/report", "", r#""seen":"#),
     ] {
         let api = Api::new();
         *api.world.directory.0.listing_delay.lock().unwrap() = Some(Duration::from_secs(302));

@@ -85,9 +85,9 @@ impl MethodsReport<'_> {
     ) -> Result<(), ProfileTaskError> {
         let mut reading = pin!(listing::get_configured(ports, config, connection.id, Freshness::RECENT));
         let listing = loop {
-            match listing::within(REPORT_INTERVAL, &mut reading).await {
-                Some(listing) => break listing?,
-                None => self.send().await?,
+            match timeout(REPORT_INTERVAL, &mut reading).await {
+                Ok(listing) => break listing?,
+                Err(_) => self.send().await?,
             }
         };
         let oldest = self.progress.listed_at.get_or_insert(listing.listed_at);
@@ -154,6 +154,11 @@ pub async fn report_methods(
 ) -> Result<(), ProfileTaskError> {
     let mut report =
         MethodsReport { progress: MethodsReportProgress::default(), sender, seen_users: HashSet::new() };
+    // A caller sees the progress of listings only before the first line.
+    let listings = config
+        .user_connections()
+        .map(|connection| listing::get_configured(ports, config, connection.id, Freshness::RECENT));
+    listing::within(REPORT_INTERVAL, futures::future::join_all(listings)).await;
     for connection in config.user_connections() {
         match report.add_connection(ports, config, connection, kind).await {
             Err(ProfileTaskError::Failed(error)) => report.add_problem(to_problem(&connection.alias, &error)),
