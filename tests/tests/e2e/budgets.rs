@@ -5,8 +5,10 @@ use crate::World;
 use crate::factors::app_code;
 use crate::visitor::Visitor;
 use passquorum_tests::ports;
+use passquorum_tests::rig::https::{self, Trust};
 use passquorum_tests::rig::mail::SmtpServer;
 use passquorum_tests::rig::samba::{BASE, seeded_password};
+use reqwest::redirect::Policy;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -176,8 +178,15 @@ pub(crate) async fn measure(users: usize) -> Costs {
     let world = World::start_with_own_domain().await;
     let mail_server = SmtpServer::start(world.dir.path(), ports::block(1).unwrap()).await.unwrap();
     let node = world.leader(1).await;
-    let mut player =
-        Player { world: &world, node, staff: Visitor::new(), values: BTreeMap::new(), faults: Vec::new() };
+    // A page that lists a large domain waits longer than the rig's usual client.
+    let client = https::builder(Trust::Anyone).unwrap().cookie_store(true).redirect(Policy::none());
+    let mut player = Player {
+        world: &world,
+        node,
+        staff: Visitor::with_client(client.timeout(LIMIT).build().unwrap()),
+        values: BTreeMap::new(),
+        faults: Vec::new(),
+    };
     player.set("$base", BASE);
     player.set("$folder", world.dir.path().display());
     player.set("$mail-server", mail_server.address());
