@@ -112,13 +112,15 @@ impl ProposalBatcher {
                 continue;
             }
             let is_slow = Arc::clone(&is_slow);
-            let write = tokio::spawn(async move {
+            let mut write = Box::pin(async move {
                 let started_at = Instant::now();
                 write_batch(&member, commands, replies).await;
                 is_slow.store(started_at.elapsed() >= SLOW_COMMIT_THRESHOLD, Ordering::Relaxed);
                 drop(permit);
             });
-            timeout(SLOW_COMMIT_THRESHOLD, write).await.ok();
+            if timeout(SLOW_COMMIT_THRESHOLD, &mut write).await.is_err() {
+                tokio::spawn(write);
+            }
         }
     }
 }

@@ -152,7 +152,7 @@ impl<'a> SnapshotReader<'a> {
     }
 
     /// The next `size` bytes. A size beyond the end is refused before any memory is allocated.
-    fn read_unhashed(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
+    fn read_slice(&mut self, size: usize) -> Result<&[u8], StoreError> {
         let buffered = self.buffer.len().saturating_sub(self.consumed);
         if size > buffered {
             let remaining = self.body.len().saturating_sub(self.offset);
@@ -165,25 +165,20 @@ impl<'a> SnapshotReader<'a> {
             self.offset += chunk.len() as u64;
             self.buffer.extend_from_slice(&chunk);
         }
-        let bytes = self.buffer.get(self.consumed..self.consumed + size).map(<[u8]>::to_vec);
+        let bytes = self.buffer.get(self.consumed..self.consumed + size);
+        let bytes = bytes.ok_or_else(|| corrupt("it was cut short while it was read"))?;
         self.consumed += size;
-        bytes.ok_or_else(|| corrupt("it was cut short while it was read"))
-    }
-
-    fn read_bytes(&mut self, size: usize) -> Result<Vec<u8>, StoreError> {
-        let bytes = self.read_unhashed(size)?;
-        self.digest.update(&bytes);
+        self.digest.update(bytes);
         Ok(bytes)
     }
 
     fn read_array<const N: usize>(&mut self) -> Result<[u8; N], StoreError> {
-        let bytes = self.read_bytes(N)?;
-        bytes.try_into().map_err(|_| corrupt("it was cut short while it was read"))
+        self.read_slice(N)?.try_into().map_err(|_| corrupt("it was cut short while it was read"))
     }
 
     fn read_header(&mut self) -> Result<Vec<u8>, StoreError> {
         let size = u32::from_be_bytes(self.read_array()?);
-        self.read_bytes(size as usize)
+        Ok(self.read_slice(size as usize)?.to_vec())
     }
 }
 
@@ -206,8 +201,8 @@ impl<'a> CellReader<'a> {
             return Ok(None);
         }
         let value = u32::from_be_bytes(self.input.read_array()?);
-        let key = self.input.read_bytes(key as usize)?;
-        let value = self.input.read_bytes(value as usize)?;
+        let key = self.input.read_slice(key as usize)?.to_vec();
+        let value = self.input.read_slice(value as usize)?.to_vec();
         if self.count > 0 && self.last_key >= key {
             return Err(corrupt("a cell is duplicate or out of order"));
         }
@@ -225,8 +220,7 @@ impl<'a> CellReader<'a> {
         let digest =
             with_digest.then(|| input.read_array::<DIGEST_LEN>()).transpose()?.map(CellsDigest::from_bytes);
         let computed = input.digest.clone().finalize();
-        let stored = input.read_unhashed(computed.len())?;
-        if stored != computed.as_slice() {
+        if input.read_slice(computed.len())? != computed.as_slice() {
             return Err(corrupt("its checksum is wrong"));
         }
         if stored_count != count {
