@@ -21,7 +21,6 @@ use http::request::Parts;
 use http::{HeaderMap, header};
 use http_body_util::BodyExt as _;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::AppError;
@@ -101,8 +100,8 @@ impl RequestContext {
         self.tab.append_to(format!("{}{}", self.path, self.computer.query_string()))
     }
 
-    /// A link to this page in another language. It is relative, so that no path from a visitor gets into a link.
-    pub(crate) fn language_url(&self, language: &Language) -> String {
+    /// A link to this page in another language, without its tag. It is relative, so that no path from a visitor gets into a link.
+    pub(crate) fn language_url(&self) -> String {
         // A helpdesk page that answers a POST cannot be loaded by GET.
         let is_posted = self.path.starts_with("/helpdesk/")
             && self.path != "/helpdesk/sign-in"
@@ -113,7 +112,7 @@ impl RequestContext {
             self.tab.append_to(self.computer.query_string())
         };
         let separator = if !query.contains('?') { '?' } else { '&' };
-        format!("{query}{separator}{LANGUAGE_PARAM}={language}")
+        format!("{query}{separator}{LANGUAGE_PARAM}=")
     }
 }
 

@@ -27,7 +27,7 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
-use passquorum_sites_engine::locale::{Message, MessageArg, MessageKey, Texts, text};
+use passquorum_sites_engine::locale::{Locales, Message, MessageArg, MessageKey, Texts, text};
 use passquorum_sites_engine::staff::permission::AdminRights;
 use passquorum_sites_engine::visitor::csrf;
 
@@ -52,8 +52,8 @@ pub(crate) struct PageLayout {
     pub(crate) csrf: String,
     /// Who is signed in, on the sites where people sign in.
     pub(crate) signed_in: Option<String>,
-    /// The languages to choose from. Empty if the page is not translated.
-    pub(crate) languages: Vec<LanguageChoice>,
+    /// None if the page is not translated.
+    pub(crate) languages: Option<LanguageChoice>,
     texts: Texts,
     /// What the browser loads on reload and *Back*, if the page answers a form.
     pub(crate) reload_url: Option<String>,
@@ -70,15 +70,11 @@ pub(crate) struct PageLayout {
     pub(crate) waiting_approvals: usize,
 }
 
-/// A language that the visitor may choose.
+/// The languages that the visitor may choose.
 pub(crate) struct LanguageChoice {
-    pub(crate) tag: String,
-    /// The language's native name.
-    pub(crate) name: String,
-    pub(crate) direction: &'static str,
-    /// The URL of this page in that language.
-    pub(crate) url: String,
-    pub(crate) is_current: bool,
+    locales: Locales,
+    /// The URL of this page, up to the tag of a language.
+    url: String,
 }
 
 /// The bar above a previewed page: its number among the pages, and the form that leads to the others.
@@ -142,7 +138,9 @@ impl PageLayout {
         let node = app.settings.node_name.clone();
         let node_id = app.ports.consensus.node_id();
         let entry_point = EntryPoint::from_path(&request.path);
-        let languages = language_choices(app, request, &texts);
+        let languages = request
+            .is_translated()
+            .then(|| LanguageChoice { locales: app.locales(), url: request.language_url() });
         let is_in_task = request.path == EntryPoint::Browser.step_path()
             && cookies::sealed_run(&request.cookies).is_some()
             && !request.tab.is_replaced(&request.cookies);
@@ -323,20 +321,6 @@ impl PageLayout {
 }
 
 /// The languages to offer for this page. Empty if the page is not translated.
-fn language_choices(app: &App, request: &RequestContext, texts: &Texts) -> Vec<LanguageChoice> {
-    if !request.is_translated() {
-        return Vec::new();
-    }
-    let to_choice = |candidate: &Texts| LanguageChoice {
-        tag: candidate.language().to_string(),
-        name: candidate.name().to_owned(),
-        direction: candidate.direction(),
-        url: request.language_url(candidate.language()),
-        is_current: candidate.language() == texts.language(),
-    };
-    app.locales().offered().map(to_choice).collect()
-}
-
 /// The start of the tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
 const RULES_SCRIPT_TAG: &str = r#"<script type="module" src="/static/rules.js?"#;
 

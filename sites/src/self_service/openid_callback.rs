@@ -60,7 +60,7 @@ pub(super) async fn show_callback(
     let request = RequestContext { path: path.to_owned(), ..request };
     let mut page = PageLayout::with_token(app, &request, site, MessageKey("identity-back"), csrf);
     // A link to another language would lose the return.
-    page.languages.clear();
+    page.languages = None;
     view::render(&OpenIdCallbackPage {
         page,
         action: BrowserTab::from_uri(&action).append_to(path.to_owned()),
