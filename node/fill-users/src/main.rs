@@ -8,6 +8,7 @@
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_allocator as _;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
+use passquorum_domain::authentication::hash_list::HashList;
 use passquorum_domain::authentication::password_record::PasswordRecord;
 use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId};
 use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, random_uuid};
@@ -137,14 +138,15 @@ impl UserGenerator {
 
     fn insert(&self, state: &mut RealmState, user: u128) -> Result<(), BoxError> {
         let subject = self.subject(user)?;
-        for credential in self.generate_credentials(subject)? {
+        for mut credential in self.generate_credentials(subject)? {
+            credential.codes = credential.codes.shortened();
             state.restore_cell(
                 CellKey::Credential(subject, credential.id),
                 StateCell::Credential(credential),
             )?;
         }
-        let record =
-            PasswordRecord { latest: random_hashes(PASSWORD_HISTORY_LEN as usize).into(), long: None };
+        let latest = HashList::from(random_hashes(PASSWORD_HISTORY_LEN as usize)).shortened();
+        let record = PasswordRecord { latest, long: None };
         Ok(state.restore_cell(CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record))?)
     }
 
