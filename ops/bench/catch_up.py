@@ -2,7 +2,7 @@
 """How soon a site learner 150 ms away catches up with a burst of writes that it missed, from the leader's log.
 
 `ms` runs from the learner's start until the leader knows that it has every entry. `transfer_ms` runs from the first acknowledged entries,
-so it leaves out starting and connecting. The relay of distance.py limits no bandwidth. PROGRAMS=FOLDER measures programs that are built already.
+so it leaves out starting and connecting. relay.py limits no bandwidth. PROGRAMS=FOLDER measures programs that are built already.
 """
 
 import argparse
@@ -12,7 +12,8 @@ import time
 from contextlib import ExitStack, closing
 from pathlib import Path
 
-from distance import HOST, ROOT, Browser, Realm, Row
+from distance import ROOT, Browser, Realm, Row
+from relay import HOST
 
 LEADER, LEARNER = 1, 2
 ROUND_TRIP_MS = 150

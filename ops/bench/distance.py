@@ -2,98 +2,68 @@
 """The requests of a reset when the nodes are far apart, beside the minimum that their commits need.
 
 Each node listens behind a relay on loopback that delays every byte. `leader` and `follower` are two of three voters at three sites;
-`learner` is a site learner far from the only voter. `ms` is the median of three resets by questions. `commits_ms` is the time without
-a delay plus the round trips of the commits, rounded up to the time grid where that applies. `with_reads_ms` also allows for the reads of
-docs/data-centres.md. PROGRAMS=FOLDER measures a program that is built already.
+`learner` is a site learner far from the only voter. `ms` is the median of three resets by app. `minimum_ms` is the time without
+a delay plus the rounds of docs/data-centres.md, rounded to the time grid where that applies. PROGRAMS=FOLDER measures a program that is
+built already.
 """
 
 import argparse
-import html
+import base64
+import hmac
 import http.client
 import json
-import queue
 import re
-import secrets
-import socket
 import ssl
 import statistics
 import subprocess
 import tempfile
-import threading
 import time
+import uuid
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
+from relay import HOST, Relay
+
 ROOT = Path(__file__).resolve().parents[2]
-HOST = "127.0.0.1"
 CLUSTER_PORT_OFFSET = 100
 LISTEN_PORT_OFFSET = 150
 GRID_MS = 250
-START_PATH = "/self-service/start/forgot-password"
+START_PATH = "/self-service/start/"
 STEP_PATH = "/self-service/step"
+PEOPLE = "OU=People,DC=demo,DC=example"
+NEW_PASSWORD = "Maple-Harbour-Tulip-47"
+# A code works once, so each reset has a user of its own.
+RESETS = 100
 
 Row = dict[str, str | float]
 
 
 class Step(NamedTuple):
     name: str
-    commits: int = 0
-    reads: int = 0
+    rounds: int = 0
     is_on_grid: bool = False
-    reads_on_grid: int = 0
 
-    def minimum_ms(self, near_ms: float, round_ms: int, *, with_reads: bool) -> float:
-        wait = (self.commits + self.reads_on_grid * with_reads) * round_ms
-        if self.is_on_grid:
-            wait -= wait % GRID_MS
-        return near_ms + wait + self.reads * with_reads * round_ms
+    def minimum_ms(self, near_ms: float, round_ms: int) -> float:
+        wait = self.rounds * round_ms
+        return near_ms + (wait - wait % GRID_MS if self.is_on_grid else wait)
 
 
 STEPS = [
-    Step("name", is_on_grid=True, reads_on_grid=1),
-    Step("questions page", reads=1, is_on_grid=True),
-    Step("answers", commits=2, is_on_grid=True),
+    Step("name", rounds=1, is_on_grid=True),
+    Step("code page"),
+    Step("code", rounds=2, is_on_grid=True),
     Step("password page"),
-    Step("password", commits=2),
+    Step("password", rounds=2),
     Step("last page"),
 ]
 
 
-class Relay:
-    """Delays the connections to the nodes."""
-
-    round_trip_ms = 0
-
-    def serve(self, listener: socket.socket, port: int) -> None:
-        while True:
-            caller, _ = listener.accept()
-            threading.Thread(target=self.connect, args=(caller, port), daemon=True).start()
-
-    def connect(self, caller: socket.socket, port: int) -> None:
-        with suppress(OSError), caller, socket.create_connection((HOST, port)) as node:
-            threading.Thread(target=self.copy, args=(caller, node), daemon=True).start()
-            self.copy(node, caller)
-
-    def copy(self, source: socket.socket, target: socket.socket) -> None:
-        chunks: queue.SimpleQueue[tuple[float, bytes] | None] = queue.SimpleQueue()
-
-        def receive() -> None:
-            with suppress(OSError):
-                while data := source.recv(65536):
-                    chunks.put((time.monotonic() + self.round_trip_ms / 2000, data))
-            chunks.put(None)
-
-        threading.Thread(target=receive, daemon=True).start()
-        with suppress(OSError):
-            target.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            while chunk := chunks.get():
-                arrival, data = chunk
-                time.sleep(max(0, arrival - time.monotonic()))
-                target.sendall(data)
-            target.shutdown(socket.SHUT_WR)
+def app_code(key: str, steps_ahead: int) -> str:
+    digest = hmac.digest(base64.b32decode(key), (int(time.time()) // 30 + steps_ahead).to_bytes(8), "sha1")
+    return f"{(int.from_bytes(digest[digest[-1] & 15 :][:4]) & 0x7FFFFFFF) % 1_000_000:06}"
 
 
 class Browser:
@@ -120,6 +90,14 @@ class Browser:
             self.cookies[cookie.split("=")[0]] = cookie.split(";")[0]
         return elapsed * 1000
 
+    def submit(self, path: str, form: dict[str, str]) -> list[float]:
+        """The milliseconds of a form and of the page after it."""
+        return [self.request(path, form), self.request(STEP_PATH)]
+
+    def start(self, task: str, user: str) -> list[float]:
+        self.request(START_PATH + task)
+        return self.submit(START_PATH + task, {"name": user})
+
 
 class Realm:
     """A demonstration realm whose nodes are started again behind the relay."""
@@ -138,10 +116,32 @@ class Realm:
         if not report:
             raise SystemExit("the demonstration realm did not start")
         self.demo: dict[str, Any] = json.loads(report)
+        self.users = self.add_users()
         for node in range(1, voters + 1):
             self.start(node)
         for node in range(1, voters + 1):
             self.wait_until_ready(node)
+        self.use_standard_preset()
+
+    def add_users(self) -> list[str]:
+        """Copies of the first account."""
+        path = self.folder / "directory.json"
+        directory = json.loads(path.read_text())
+        first, names = directory["users"][0], [f"user{number}" for number in range(RESETS)]
+        for name in names:
+            own = {"guid": str(uuid.uuid4()), "dn": f"CN={name},{PEOPLE}", "account": name, "upn": f"{name}@demo.example"}
+            directory["users"].append(first | own | {"profile": None})
+        path.write_text(json.dumps(directory))
+        return names
+
+    def use_standard_preset(self) -> None:
+        path = self.folder / "config.json"
+        subprocess.check_output(self.command(1, "policy", "add", "--name=Apps", "--domain=DEMO", f"--ou={PEOPLE}", "--preset=standard"))
+        subprocess.check_output(self.command(1, "config", "export", str(path)))
+        config = json.loads(path.read_text())
+        config["policies"].reverse()
+        path.write_text(json.dumps(config))
+        subprocess.check_output(self.command(1, "config", "import", str(path)))
 
     def port(self, node: int) -> int:
         return self.base_port + node - 1
@@ -153,8 +153,7 @@ class Realm:
         port = self.port(node) + LISTEN_PORT_OFFSET
         settings = self.folder / f"node-{node}/node.toml"
         settings.write_text(settings.read_text().replace("\n[cluster]\n", f'\n[cluster]\nlisten = "{HOST}:{port}"\n'))
-        listener = socket.create_server((HOST, self.port(node) + CLUSTER_PORT_OFFSET))
-        threading.Thread(target=self.relay.serve, args=(listener, port), daemon=True).start()
+        self.relay.start(self.port(node) + CLUSTER_PORT_OFFSET, port)
         self.run(node)
 
     def run(self, node: int) -> None:
@@ -185,24 +184,33 @@ class Realm:
     def leader(self) -> int:
         return int(json.loads(subprocess.check_output(self.command(1, "status", "--json")))["leader"])
 
-    def reset(self, node: int) -> list[float]:
-        """The milliseconds of each of STEPS."""
-        account = self.demo["accounts"][0]
-        password = f"Zq-{secrets.token_hex(8)}-7K"
+    def add_app(self, node: int, user: str) -> str:
+        """Returns its key."""
         with closing(Browser(self.port(node), self.demo["authority"])) as browser:
-            browser.request(START_PATH)
-            times = [browser.request(START_PATH, {"name": account["user"]}), browser.request(STEP_PATH)]
-            questions = re.findall(r'<label for="(answer-\d+)"[^>]*>([^<]*)', browser.page)
-            answers = {field: account["answers"][html.unescape(text)] for field, text in questions}
-            for form in (answers, {"new": password, "confirm": password}):
-                times += [browser.request(STEP_PATH, form), browser.request(STEP_PATH)]
+            browser.start("register", user)
+            browser.submit(STEP_PATH, {"password": self.demo["accounts"][0]["password"]})
+            browser.submit(STEP_PATH, {"add-app": "on"})
+            key: str = re.findall(r'id="key"[^>]*>([^<]*)', browser.page)[0].replace(" ", "")
+            browser.submit(STEP_PATH, {"code": app_code(key, 0)})
+            browser.submit(STEP_PATH, {"kept": "on"})
+        return key
+
+    def reset(self, node: int, round_trip_ms: int) -> list[float]:
+        """The milliseconds of each of STEPS."""
+        user = self.users.pop()
+        self.relay.round_trip_ms = 0
+        key = self.add_app(node, user)
+        self.relay.round_trip_ms = round_trip_ms
+        with closing(Browser(self.port(node), self.demo["authority"])) as browser:
+            times = browser.start("forgot-password", user)
+            times += browser.submit(STEP_PATH, {"code": app_code(key, 1)})
+            times += browser.submit(STEP_PATH, {"new": NEW_PASSWORD, "confirm": NEW_PASSWORD})
             if "Your password has been changed" not in browser.page:
                 raise SystemExit(f"the reset did not succeed:\n{browser.page}")
         return times
 
     def median_times(self, node: int, round_trip_ms: int) -> list[float]:
-        self.relay.round_trip_ms = round_trip_ms
-        return [statistics.median(times) for times in zip(*(self.reset(node) for _ in range(3)), strict=True)]
+        return [statistics.median(times) for times in zip(*(self.reset(node, round_trip_ms) for _ in range(3)), strict=True)]
 
 
 def measure(realm: Realm, place: str, node: int, distances: list[int]) -> Iterator[Row]:
@@ -213,22 +221,11 @@ def measure(realm: Realm, place: str, node: int, distances: list[int]) -> Iterat
         if realm.leader() != leader:
             raise SystemExit("the leader has changed: run the benchmark again on an idle host")
         round_ms = distance * (2 if place == "follower" else 1)
-        figures = {
-            step.name: [ms, step.minimum_ms(near_ms, round_ms, with_reads=False), step.minimum_ms(near_ms, round_ms, with_reads=True)]
-            for step, ms, near_ms in zip(STEPS, times, near, strict=True)
-        }
+        figures = {step.name: [ms, step.minimum_ms(near_ms, round_ms)] for step, ms, near_ms in zip(STEPS, times, near, strict=True)}
         figures["whole"] = [sum(column) for column in zip(*figures.values(), strict=True)]
-        for name, (ms, commits_ms, with_reads_ms) in figures.items():
-            yield {
-                "at": place,
-                "round_trip_ms": distance,
-                "step": name,
-                "ms": round(ms),
-                "commits_ms": round(commits_ms),
-                "ratio": round(ms / commits_ms, 2),
-                "with_reads_ms": round(with_reads_ms),
-                "ratio_with_reads": round(ms / with_reads_ms, 2),
-            }
+        for name, (ms, minimum_ms) in figures.items():
+            row: Row = {"at": place, "round_trip_ms": distance, "step": name}
+            yield row | {"ms": round(ms), "minimum_ms": round(minimum_ms), "ratio": round(ms / minimum_ms, 2)}
 
 
 def measure_all(program: Path, distances: list[int]) -> Iterator[Row]:

@@ -13,7 +13,9 @@ stop_domain() {
   for pid in "${our_pid[@]}"; do until is_gone "$pid"; do sleep 0.05; done; done
   samba_rig down
 }
-at_end+=(stop_domain)
+relay_pids=()
+stop_relays() { [ ${#relay_pids[@]} = 0 ] || kill "${relay_pids[@]}"; }
+at_end+=(stop_domain stop_relays)
 
 start_domain() { # crowd, last number that is served
   local n
@@ -30,6 +32,11 @@ pq() { local node=$1; shift; PASSQUORUM_DIR=$work/node-$node "$bin/passquorum" "
 run_node() { # number; its settings are there
   sed -i 's/^trusted_proxies = \[\]$/trusted_proxies = ["127.0.0.1"]/' "$work/node-$1/node.toml"
   grep -q '^trusted_proxies = \["127.0.0.1"\]$' "$work/node-$1/node.toml"
+  if [ -n "${ROUND_TRIP_MS:-}" ]; then
+    sed -i "s/^\[cluster\]$/&\nlisten = \"127.0.0.1:2462$1\"/" "$work/node-$1/node.toml"
+    ops/bench/relay.py "$ROUND_TRIP_MS" "2461$1:2462$1" &
+    relay_pids+=($!)
+  fi
   "$bin/passquorum" run --dir "$work/node-$1" > "$work/node-$1.log" 2>&1 &
   our_pid[$1]=$!
   wait_for "node $1 is ready" curl -sfk "https://127.0.0.1:2460$1/ready"

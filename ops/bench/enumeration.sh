@@ -3,6 +3,7 @@
 #
 #   ops/bench/enumeration.sh [--quick] [--methods [--standard | --migration]] [--keep FILE]   as root, for Samba
 #   ops/bench/enumeration.sh [--quick] --methods (--inside | --outside) [--call | --closed] [--keep FILE]
+#   ROUND_TRIP_MS=150 ops/bench/enumeration.sh ...                                            with nodes that far apart
 #
 # Three nodes behind HAProxy. Each of 60 names of a kind is tried seven times with wrong answers, in random order, each time
 # from another address: five tries until the name is locked, and two more. told_apart.py compares what came back.

@@ -49,6 +49,8 @@ edit_config() { # the arguments of jq
   pq 1 config export "$work/config.json" >/dev/null
   jq "$@" <"$work/config.json" >"$work/edited.json"
   pq 1 config import "$work/edited.json" >/dev/null
+  # The page for the name shows a node's local state, which a read brings up to date.
+  for node in 2 3; do pq $node config show >/dev/null; done
 }
 
 # This comes after the registrations: once a policy takes RADIUS, a user must pass it to register anything.

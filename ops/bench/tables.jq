@@ -50,7 +50,9 @@ def users: {
   "task `statistics`, s": (.statistics_ms | seconds),
   "task `password-expiry`, s": (.password_expiry_ms | seconds),
   "task `password-age`, s": (.password_age_ms | seconds),
+  "listing, CPU ms": .listing_cpu_ms,
   "dashboard, ms": .dashboard_ms,
+  "empty report, ms": .empty_report_ms,
   "password step, p50 / p99 ms": [.reset_p50_ms, .reset_p99_ms]
 };
 

@@ -3,6 +3,7 @@
 #
 #   ops/bench/users.sh [--quick] [--markdown]     needs 10 GB of memory and 20 GB of disk; --quick: 5,000 users only
 #   SIZES='5000 50000' ops/bench/users.sh         other sizes
+#   ONLY='tasks pages' ops/bench/users.sh         only these of the measures at the end of this file
 #   ONLY=invitations ops/bench/users.sh           only the daily tasks and the records of users who have not registered
 #
 # Each user has an app, a passkey, recovery codes and 24 earlier passwords, from node/fill-users. The directory is a stand-in
@@ -118,16 +119,30 @@ measure_tasks() {
     pq realm task show --json | jq -e --argjson size "$size" '.statistics.policies[] | select(.name == "Crowd") | .can_reset == $size' >/dev/null
 }
 
-measure_dashboard() {
-    local visit csrf
-    visit=(curl -sfL --cacert "$authority" -b "$work/jar" -c "$work/jar")
-    rm -f "$work/jar"
-    csrf=$("${visit[@]}" "$(endpoint 1)/admin/sign-in" | sed -n 's/.*name="csrf" value="\([^"]*\)".*/\1/p' | head -1)
-    "${visit[@]}" -o /dev/null --data-urlencode "csrf=$csrf" -d name=ada -d password=Marble-Lantern-5 "$(endpoint 1)/admin/sign-in"
-    note dashboard_ms "$(for _ in 1 2 3 4 5; do
-        "${visit[@]}" -o "$work/page" -w '%{time_total}\n' "$(endpoint 1)/admin/" | jq '. * 1000 | round'
+# `policy users` takes a new listing, and counts the users of each policy.
+measure_listing() {
+    local before
+    note listing_cpu_ms "$(for _ in 1 2 3; do
+        before=$(ticks)
+        pq policy users >/dev/null
+        echo $((($(ticks) - before) * 10))
+    done | middle)"
+}
+
+visit() { curl -sfL --cacert "$authority" -b "$work/jar" -c "$work/jar" "$@"; }
+time_page() { # figure, path
+    note "$1" "$(for _ in 1 2 3 4 5; do
+        visit -o "$work/page" -w '[%{time_total}, %{time_appconnect}]' "$(endpoint 1)/admin/$2" | jq '(.[0] - .[1]) * 10000 | round / 10'
     done | middle)"
     grep -q '/admin/sign-out' "$work/page"
+}
+measure_pages() {
+    local csrf
+    rm -f "$work/jar"
+    csrf=$(visit "$(endpoint 1)/admin/sign-in" | sed -n 's/.*name="csrf" value="\([^"]*\)".*/\1/p' | head -1)
+    visit -o /dev/null --data-urlencode "csrf=$csrf" -d name=ada -d password=Marble-Lantern-5 "$(endpoint 1)/admin/sign-in"
+    time_page dashboard_ms ''
+    time_page empty_report_ms 'reports/show?report=most-locked'
 }
 
 snapshots() { find "$work"/realm/node-*/store/snapshots -type f | sort; }
@@ -216,7 +231,7 @@ for size in $sizes; do
     fill $((filled + 1)) "$size"
     measure_resets $((filled + 1))
     filled=$size
-    for measure in tasks dashboard writes failover catch_up backup join_and_rotation; do
+    for measure in ${ONLY:-tasks listing pages writes failover catch_up backup join_and_rotation}; do
         settle
         "measure_$measure"
     done
