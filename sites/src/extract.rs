@@ -100,19 +100,13 @@ impl RequestContext {
         self.tab.append_to(format!("{}{}", self.path, self.computer.query_string()))
     }
 
-    /// A link to this page in another language, without its tag. It is relative, so that no path from a visitor gets into a link.
-    pub(crate) fn language_url(&self) -> String {
+    /// A link to this page. It is relative, so that no path from a visitor gets into a link.
+    pub(crate) fn own_url(&self) -> String {
         // A helpdesk page that answers a POST cannot be loaded by GET.
         let is_posted = self.path.starts_with("/helpdesk/")
             && self.path != "/helpdesk/sign-in"
             && !self.path.starts_with("/helpdesk/user/");
-        let query = if is_posted {
-            "/helpdesk/".to_owned()
-        } else {
-            self.tab.append_to(self.computer.query_string())
-        };
-        let separator = if !query.contains('?') { '?' } else { '&' };
-        format!("{query}{separator}{LANGUAGE_PARAM}=")
+        if is_posted { "/helpdesk/".to_owned() } else { self.tab.append_to(self.computer.query_string()) }
     }
 }
 

@@ -11,7 +11,7 @@ pub(crate) mod qr_code;
 pub(crate) mod user_search;
 
 use crate::extract::entry_point::EntryPoint;
-use crate::extract::{RequestContext, cookies};
+use crate::extract::{LANGUAGE_PARAM, RequestContext, cookies};
 use crate::page_error::{self, PageError};
 use crate::static_files;
 use crate::view::branding::BrandingView;
@@ -77,6 +77,13 @@ pub(crate) struct LanguageChoice {
     url: String,
 }
 
+impl LanguageChoice {
+    fn new(locales: Locales, url: &str) -> Self {
+        let separator = if url.contains('?') { '&' } else { '?' };
+        Self { locales, url: format!("{url}{separator}{LANGUAGE_PARAM}=") }
+    }
+}
+
 /// The bar above a previewed page: its number among the pages, and the form that leads to the others.
 pub(crate) struct PreviewBar {
     pub(crate) action: String,
@@ -138,9 +145,8 @@ impl PageLayout {
         let node = app.settings.node_name.clone();
         let node_id = app.ports.consensus.node_id();
         let entry_point = EntryPoint::from_path(&request.path);
-        let languages = request
-            .is_translated()
-            .then(|| LanguageChoice { locales: app.locales(), url: request.language_url() });
+        let languages =
+            request.is_translated().then(|| LanguageChoice::new(app.locales(), &request.own_url()));
         let is_in_task = request.path == EntryPoint::Browser.step_path()
             && cookies::sealed_run(&request.cookies).is_some()
             && !request.tab.is_replaced(&request.cookies);
@@ -181,7 +187,8 @@ impl PageLayout {
     }
 
     pub(crate) fn with_reload_url(self, url: String) -> Self {
-        Self { reload_url: Some(url), ..self }
+        let languages = self.languages.map(|choice| LanguageChoice::new(choice.locales, &url));
+        Self { reload_url: Some(url), languages, ..self }
     }
 
     /// Adds those shortcuts that the user may follow.

@@ -125,7 +125,9 @@ pub(super) async fn show_report(
         Ok(query) => query,
         Err(error) => return render_filter_error(&context, config, form, error),
     };
-    let age = CensusAge::for_report(&context.app.ports, &config, &query, form.page == 0);
+    // Later pages and downloads keep the census of the first page, so that their rows match it.
+    let age = if form.page == 0 { CensusAge::AfterChanges } else { CensusAge::Recent };
+    let age = age.for_report(&context.app.ports, &config, &query);
     let notice = match census::refresh_with_timeout(&context.app, age).await {
         CensusStatus::Fresh => PageNotice::None,
         CensusStatus::InProgress => PageNotice::Success(census::describe_age(&context.app.ports).await?),
@@ -169,13 +171,14 @@ pub(super) async fn submit_report(
         Some("xlsx") => FileFormat::Xlsx,
         button => {
             if button == Some("fresh") {
-                census::refresh_with_timeout(&context.app, CensusAge::Fresh).await;
+                let age = CensusAge::Fresh.for_report(&context.app.ports, &config, &query);
+                census::refresh_with_timeout(&context.app, age).await;
             }
             return Ok(Redirect::to(&form.page_url(0)).into_response());
         }
     };
     let report_error = |message: String| FilterError { field: "report", message };
-    let age = CensusAge::for_report(&context.app.ports, &config, &query, false);
+    let age = CensusAge::Recent.for_report(&context.app.ports, &config, &query);
     match census::refresh_with_timeout(&context.app, age).await {
         CensusStatus::Fresh => {}
         CensusStatus::InProgress => {

@@ -104,8 +104,8 @@ pub(super) async fn run_report(
     let ports = &app.ports;
     let config = ports.current_config().await?;
     let mut query = request.to_query(ports, &config).await?;
-    let age =
-        if request.fresh { CensusAge::Fresh } else { CensusAge::for_report(ports, &config, &query, true) };
+    let age = if request.fresh { CensusAge::Fresh } else { CensusAge::AfterChanges };
+    let age = age.for_report(ports, &config, &query);
     let census_warning = match census::refresh_with_timeout(&app, age).await {
         CensusStatus::InProgress if census::is_recent(ports).await? => {
             Some(census::describe_age(ports).await?)

@@ -189,6 +189,8 @@ async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operat
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
     assert!(!alice.to_lowercase().contains("alice"), "{alice}");
+    let found = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
+    assert!(found.html.contains(&format!("href=\"{alice}?lang=de\"")), "{}", found.html);
     address_of(&mut browser, "bob").await;
     assert_eq!(browser.get(&alice).await.heading(), "Alice Ames");
     let page = operator(&world).await.get(&format!("{alice}?lang=de")).await;

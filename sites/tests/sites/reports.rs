@@ -241,6 +241,7 @@ async fn a_user_who_has_left_keeps_a_name_in_the_history_and_is_no_longer_listed
     assert_eq!(column(&mut root, "served-users", 0).await.len(), 5);
     world.directory.remove("bob");
     world.clock.forward(Span::minutes(1));
+    root.post(SHOW, &[("report", "staff"), ("as", "fresh")]).await;
     assert_eq!(column(&mut root, "served-users", 0).await.len(), 5, "the census is young");
     let page = root.post(SHOW, &[("report", "served-users"), ("as", "fresh")]).await;
     assert_eq!(rows(&page).len(), 4);

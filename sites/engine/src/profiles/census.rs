@@ -43,9 +43,9 @@ pub enum CensusAge {
 }
 
 impl CensusAge {
-    /// Later pages and downloads keep the census of the first page, so that their rows match it.
+    /// This age, unless the report needs less.
     #[must_use]
-    pub fn for_report(ports: &Ports, config: &RealmConfig, query: &ReportQuery, is_first_page: bool) -> Self {
+    pub fn for_report(self, ports: &Ports, config: &RealmConfig, query: &ReportQuery) -> Self {
         let state = ports.consensus.local_state();
         let has_claims = || {
             config
@@ -55,10 +55,10 @@ impl CensusAge {
         };
         if query.kind == ReportKind::Staff && !query.has_user_filter() && !has_claims() {
             Self::Any
-        } else if is_first_page && query.kind.direction() != Some(PeriodDirection::Past) {
-            Self::AfterChanges
-        } else {
+        } else if self == Self::AfterChanges && query.kind.direction() == Some(PeriodDirection::Past) {
             Self::Recent
+        } else {
+            self
         }
     }
 }
