@@ -327,7 +327,6 @@ impl PageLayout {
     }
 }
 
-/// The languages to offer for this page. Empty if the page is not translated.
 /// The start of the tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
 const RULES_SCRIPT_TAG: &str = r#"<script type="module" src="/static/rules.js?"#;
 

@@ -134,6 +134,7 @@ fn user(number: usize) -> (String, Attributes) {
         ("sAMAccountName", &account),
         ("mail", &format!("{account}@corp.example.test")),
         ("userAccountControl", "512"),
+        ("accountExpires", "0"),
         ("whenCreated", "20200101000000.0Z"),
     ]);
     attributes.push(("objectGUID", (number as u128).to_be_bytes().into()));
