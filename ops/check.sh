@@ -4,7 +4,7 @@
 #   ops/check.sh CRATE         the tests that run in one process; the other suites are compiled, and named at the end
 #   ops/check.sh CRATE NAME    the tests of all its suites whose name contains NAME; these may need root and ops/rig/install.sh
 #
-# CRATE is a folder (raft/domain) or a package (passquorum-domain).
+# CRATE is a folder (domain) or a package (passquorum-domain).
 set -euo pipefail
 
 script=$(realpath "${BASH_SOURCE[0]}")

@@ -3094,7 +3094,7 @@ components:
       required: [revision]
       properties: {revision: {type: integer, minimum: 0}}
 
-    # The configuration. What each setting does stands beside its type in raft/domain.
+    # The configuration. What each setting does stands beside its type in domain.
     ConfigRevision:
       type: object
       additionalProperties: false

@@ -46,7 +46,7 @@ const OTHERS: [(&str, &[&str]); 3] = [
 
 /// This module names the helpdesk's tasks as administrators type them into a workflow. Buttons and check boxes have
 /// other words, and the manual quotes those.
-const TYPED_NAMES: [&str; 3] = ["raft/domain", "policy", "helpdesk"];
+const TYPED_NAMES: [&str; 3] = ["domain", "policy", "helpdesk"];
 
 /// The labels in a page's text, each on one line.
 fn labels(text: &str) -> Vec<String> {

@@ -3,8 +3,7 @@
 use crate::workspace::{modules, root, sources};
 
 /// These modules and those below them replay and raise the lower levels.
-const EXEMPT_MODULES: [&str; 3] =
-    ["raft/domain/state", "raft/domain/types/feature_level", "raft/membership/upgrade"];
+const EXEMPT_MODULES: [&str; 3] = ["domain/state", "domain/types/feature_level", "raft/membership/upgrade"];
 const COMPARISONS: [&str; 6] = ["<=", ">=", "==", "!=", "<", ">"];
 
 /// The lowest level at which a node serves.
@@ -16,7 +15,7 @@ struct Floor {
 
 impl Floor {
     fn read() -> Self {
-        Self::parse(&std::fs::read_to_string(root().join("raft/domain/src/types/feature_level.rs")).unwrap())
+        Self::parse(&std::fs::read_to_string(root().join("domain/src/types/feature_level.rs")).unwrap())
     }
 
     fn parse(source: &str) -> Self {

@@ -6,7 +6,7 @@ use crate::workspace::{FOLDERS, Module, modules, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// This enum has a variant for the faults of each part of the configuration, and each part reports through it.
-const EXEMPT: [&str; 3] = ["raft/domain", "config", "validation_error"];
+const EXEMPT: [&str; 3] = ["domain", "config", "validation_error"];
 
 /// Crates with no more top-level modules than this need no row in ARCHITECTURE.md.
 const FEW: usize = 5;
@@ -127,7 +127,7 @@ fn a_cycle_is_found_below_the_top_in_a_group_and_through_a_reexport() {
 }
 
 #[test]
-fn the_top_level_has_its_twelve_folders() -> std::io::Result<()> {
+fn the_top_level_has_only_its_folders() -> std::io::Result<()> {
     let entries = std::fs::read_dir(root())?.filter_map(Result::ok).filter(|entry| entry.path().is_dir());
     let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
     let folders: BTreeSet<_> = names.filter(|name| !name.starts_with('.') && name != "target").collect();

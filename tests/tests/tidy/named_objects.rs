@@ -36,7 +36,7 @@ fn dn_field(line: &str) -> Option<&str> {
 fn each_setting_with_a_dn_is_reviewed() {
     let mut found = 0;
     for source in sources() {
-        let Some(path) = source.path.strip_prefix("raft/domain/src/") else { continue };
+        let Some(path) = source.path.strip_prefix("domain/src/") else { continue };
         let fields = source.text.lines().filter_map(dn_field).collect::<Vec<_>>().join(" ");
         if !fields.is_empty() && (path.starts_with("config") || path.starts_with("policy")) {
             assert!(

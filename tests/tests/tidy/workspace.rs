@@ -6,11 +6,12 @@ use std::process::Command;
 use serde::Deserialize;
 
 /// The top-level folders.
-pub(crate) const FOLDERS: [&str; 12] = [
+pub(crate) const FOLDERS: [&str; 13] = [
     "ad-sync",
     "client",
     "controller",
     "docs",
+    "domain",
     "libs",
     "node",
     "ops",

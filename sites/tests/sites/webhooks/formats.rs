@@ -99,7 +99,7 @@ fn a_reset_by_the_helpdesk_reads_like_this_in_each_format() {
 
 /// The names in the source of the flat form, and the one that only other systems get.
 fn events() -> BTreeSet<&'static str> {
-    let source = include_str!("../../../../raft/domain/src/state/audit/flat.rs");
+    let source = include_str!("../../../../domain/src/state/audit/flat.rs");
     source.split('"').skip(1).step_by(2).filter(|text| text.contains('.')).chain(["audit.gap"]).collect()
 }
 
