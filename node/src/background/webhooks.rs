@@ -37,7 +37,7 @@ use passquorum_domain::state::webhook::{WebhookError, WebhookProgress, WebhookSt
 use passquorum_domain::types::ids::{NodeId, RequestId, WebhookId};
 use passquorum_domain::webhook::Webhook;
 use passquorum_factors::oauth::AccessTokenError;
-use passquorum_sites_engine::profiles::logon_names::LogonNames;
+use passquorum_sites_engine::census::logon_names::LogonNames;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;

@@ -25,11 +25,11 @@ pub use overview::{PolicyView, RunView, TaskOverview, accept_losses, request_run
 use passquorum_factors::oauth::AccessTokenCache;
 pub use report_reminders::{ReminderOptions, ReminderRefusal, remind_users, reminder_task};
 
+use crate::bulk_task;
 use crate::contacts::messages;
 use crate::error::AppError;
 use crate::offline::management;
 use crate::ports::Ports;
-use crate::profiles::bulk_task;
 use crate::users::id_owners;
 use crate::users::listing::Job;
 use futures::future::join_all;

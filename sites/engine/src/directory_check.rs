@@ -12,7 +12,7 @@ use crate::app::rights_audit::RightsAudit;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::ports::listings::Listing;
-use crate::profiles::survey::{SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedUser, UserSurvey};
 use crate::users::listing::{self, Freshness, Job};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::ObjectGuid;

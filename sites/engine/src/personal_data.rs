@@ -8,7 +8,7 @@ use crate::methods::credentials;
 use crate::methods::guard::ChangePermit;
 use crate::ports::{Ports, request_state};
 use crate::profiles::profile_store::{self, StoredProfile};
-use crate::profiles::removal;
+use crate::user_methods::removal;
 use notes::{MAX_ITEMS, PersonNotes};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::state::CellKey;

@@ -5,12 +5,12 @@ pub mod filters;
 pub(crate) mod name_holders;
 mod role_holders;
 
+use crate::census;
 use crate::error::AppError;
 use crate::locale::Texts;
 use crate::ports::Ports;
-use crate::profiles::census;
-use crate::profiles::survey::{SurveyedUser, UserSurvey};
 use crate::staff::sign_in;
+use crate::survey::{SurveyedUser, UserSurvey};
 use crate::users::listing;
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::policy::safeguards::Location;

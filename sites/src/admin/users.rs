@@ -18,11 +18,11 @@ use passquorum_sites_engine::helpdesk::person_status::DEFAULT_HISTORY_ROWS;
 use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
-use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
-use passquorum_sites_engine::profiles::reset_obstacle::ResetObstacle;
-use passquorum_sites_engine::profiles::reset_verdict::ResetVerdict;
-use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
+use passquorum_sites_engine::reset_ability::explanation::{self, ExplainedDecision, PolicyExplanation};
+use passquorum_sites_engine::reset_ability::obstacle::ResetObstacle;
+use passquorum_sites_engine::reset_ability::verdict::ResetVerdict;
 use passquorum_sites_engine::staff::permission::Permission;
+use passquorum_sites_engine::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::users::standing::claims;
 use passquorum_sites_engine::visitor::FormData;
 

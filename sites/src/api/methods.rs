@@ -13,8 +13,8 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::audit::note;
-use passquorum_sites_engine::profiles::profile_tasks::{self, MethodsReportKind};
-use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
+use passquorum_sites_engine::profile_tasks::{self, MethodsReportKind};
+use passquorum_sites_engine::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
 use serde::Deserialize;
 
 #[derive(Deserialize)]

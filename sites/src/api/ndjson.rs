@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures::stream;
 use http::HeaderValue;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use passquorum_sites_engine::profiles::profile_tasks::ProfileTaskError;
+use passquorum_sites_engine::profile_tasks::ProfileTaskError;
 use passquorum_sites_engine::users::listing::Job;
 use serde::Serialize;
 use serde_json::{Value, json};

@@ -14,10 +14,10 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::hashing::HashingPool;
-use passquorum_sites_engine::profiles::profile_tasks::{
+use passquorum_sites_engine::profile_tasks::{
     self, AnswerHashing, ImportedProfile, ProgressListener, RemovalSelection, RewriteHandling, TaskContext,
 };
-use passquorum_sites_engine::profiles::user_count;
+use passquorum_sites_engine::user_count;
 use serde::Deserialize;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};

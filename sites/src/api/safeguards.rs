@@ -19,7 +19,7 @@ use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
     CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator, protections,
 };
-use passquorum_sites_engine::profiles::user_methods;
+use passquorum_sites_engine::user_methods;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

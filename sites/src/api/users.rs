@@ -12,7 +12,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::ProposeError;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::helpdesk::unattended_unlock::{self, UnlockedAccount};
-use passquorum_sites_engine::profiles::explanation::{PolicyExplanation, explain};
+use passquorum_sites_engine::reset_ability::explanation::{PolicyExplanation, explain};
 use passquorum_sites_engine::users::standing::claims;
 use serde::Deserialize;
 

@@ -5,8 +5,8 @@ use crate::staff::look;
 use http::Method;
 use passquorum_domain::config::ReportKind;
 use passquorum_sites::{RouteAccess, admin, helpdesk};
-use passquorum_sites_engine::profiles::user_count::take_census;
 use passquorum_sites_engine::self_service::tasks::TASK_SLUGS;
+use passquorum_sites_engine::user_count::take_census;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 

@@ -8,7 +8,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::user_count::take_census;
+use passquorum_sites_engine::user_count::take_census;
 use passquorum_sites_engine::users::share_reads;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};

@@ -49,7 +49,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, PolicyId, WorkflowId};
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::locale::Texts;
-use passquorum_sites_engine::profiles::user_methods::assign_passcode;
+use passquorum_sites_engine::user_methods::assign_passcode;
 use uuid::Uuid;
 
 const PASSKEY: &str = "0";
@@ -347,7 +347,7 @@ fn a_list_is_refused_if_no_user_could_pass_it() {
 
 #[tokio::test]
 async fn a_user_whose_answers_no_longer_pass_a_designed_reset_is_registered_only_for_old_programs() {
-    use passquorum_sites_engine::profiles::user_count;
+    use passquorum_sites_engine::user_count;
     let world = with_defaults();
     crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let counts = async || {

@@ -15,7 +15,7 @@ use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings, RealmConfig};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::setup::{self, SETUP_PATH};
-use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
+use passquorum_sites_engine::user_methods::{self, CredentialSelection};
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const ADMINS: &str = "CN=PQ Admins,DC=example,DC=com";

@@ -29,7 +29,7 @@ use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::webhook::{EventGroup, RecordFormat, SigningKey};
-use passquorum_sites_engine::profiles::logon_names::NamesByHash;
+use passquorum_sites_engine::census::logon_names::NamesByHash;
 use receiver::{Does, Siem};
 use serde::Deserialize;
 use std::assert_matches;

@@ -13,8 +13,8 @@ use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, OutputArgs, UnregisterArgs, UserSelectionArgs, UsersArgs,
 };
 use crate::cli::client::LocalClient;
-use passquorum_sites_engine::profiles::profile_tasks::{TaskProgress, UNUSED_ANSWERS_WARNING};
-use passquorum_sites_engine::profiles::user_count::{
+use passquorum_sites_engine::profile_tasks::{TaskProgress, UNUSED_ANSWERS_WARNING};
+use passquorum_sites_engine::user_count::{
     PendingUser, PolicyCount, RequiredAction, SkippedDomain, UserCount,
 };
 use progress::ProgressBar;

@@ -8,7 +8,7 @@ use passquorum_domain::types::utc;
 use passquorum_sites::api::types::SafeguardsResponse;
 use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::SafeguardStatus;
-use passquorum_sites_engine::profiles::user_methods::UserPasscode;
+use passquorum_sites_engine::user_methods::UserPasscode;
 use serde_json::{Value, json};
 
 const API_PATH: &str = "/api/v1/safeguards";

@@ -46,7 +46,7 @@ use passquorum_domain::ports::{BreachList, Consensus, DirectoryProvider, Extensi
 use passquorum_raft::Cluster;
 use passquorum_sites::api::dmz;
 use passquorum_sites::{FloorGate, Locales, Ports, SiteSettings, Sites};
-use passquorum_sites_engine::profiles::logon_names::CensusNames;
+use passquorum_sites_engine::census::logon_names::CensusNames;
 use std::sync::Arc;
 use tokio::sync::watch;
 

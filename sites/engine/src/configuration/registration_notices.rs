@@ -3,7 +3,7 @@
 use super::merged_warnings::MergedWarnings;
 use crate::locale::text::format_utc;
 use crate::ports::Ports;
-use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;

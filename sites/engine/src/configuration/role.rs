@@ -1,6 +1,6 @@
 //! The roles in a form that shows whether somebody gains one.
 
-use crate::profiles::survey::SurveyedUser;
+use crate::survey::SurveyedUser;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::policy::scope::RoleScope;

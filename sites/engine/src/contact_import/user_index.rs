@@ -4,7 +4,7 @@ use super::ContactRow;
 use crate::contacts::PendingNotice;
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::survey::{SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedUser, UserSurvey};
 use crate::users::listing::{self, Freshness};
 use crate::users::own_domains::OwnDomains;
 use futures::future::try_join_all;

@@ -3,7 +3,7 @@
 use super::reminders::{CandidateList, ReminderCandidate, UserWork};
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::state::daily_task::{Invitee, TaskRun};
 use passquorum_domain::state::invitation::{Invitation, InvitationStatus};

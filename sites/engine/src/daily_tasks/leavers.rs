@@ -3,7 +3,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::profile_tasks::{
+use crate::profile_tasks::{
     self, ProfileTaskError, ProgressListener, RemovalSelection, TaskContext, TaskProgress,
 };
 use futures::future::join;

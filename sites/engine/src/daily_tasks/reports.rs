@@ -1,9 +1,9 @@
 //! Emails the chosen reports. An email has the first rows of its report, and a link to the rest.
 
+use crate::census;
 use crate::error::AppError;
 use crate::locale::Texts;
 use crate::ports::Ports;
-use crate::profiles::census;
 use crate::reports;
 use passquorum_domain::config::{PeriodDirection, RealmConfig};
 use passquorum_domain::email::{EmailAddress, EmailMessage, EmailSettings, escape_html};

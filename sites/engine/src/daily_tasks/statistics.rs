@@ -3,8 +3,8 @@
 use crate::error::AppError;
 use crate::methods::credentials;
 use crate::ports::Ports;
-use crate::profiles::losses;
-use crate::profiles::user_count::{self, PolicyCount, UserCount};
+use crate::survey::losses;
+use crate::user_count::{self, PolicyCount, UserCount};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::history::CensusRegistration;
@@ -13,7 +13,7 @@ use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppError> {
     let config = ports.current_config().await?;
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
-        user_count::take_census_with(ports, &config, crate::profiles::census::freshness(ports).await).await?;
+        user_count::take_census_with(ports, &config, crate::census::freshness(ports).await).await?;
     let local = ports.consensus.local_state();
     let served_users = || {
         census
@@ -27,7 +27,7 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
         )
     };
     let with_credentials = CredentialKind::FACTORS.into_iter().map(count_with).collect();
-    if let Err(error) = crate::profiles::census::store(ports, census).await {
+    if let Err(error) = crate::census::store(ports, census).await {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
     let with_questions = policies.iter().map(|policy| policy.with_questions).sum();

@@ -3,7 +3,7 @@
 use super::person_status::PersonStatus;
 use crate::locale::{Message, MessageKey};
 use crate::notify;
-use crate::profiles::reset_rules::ResetRules;
+use crate::reset_ability::rules::ResetRules;
 use passquorum_domain::policy::workflow::CodeAddress;
 
 impl PersonStatus {

@@ -3,7 +3,7 @@
 use super::outcome;
 use super::person_status::PersonStatus;
 use crate::locale::{Message, MessageKey};
-use crate::profiles::reset_obstacle::ResetObstacle;
+use crate::reset_ability::obstacle::ResetObstacle;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 
 impl PersonStatus {

@@ -2,8 +2,8 @@
 
 use super::RunContext;
 use crate::locale::MessageKey;
-use crate::profiles::reset_ability::{MissingMethods, ResetAbility, ResetAccess};
-use crate::profiles::reset_obstacle::ResetObstacle;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::reset_ability::{MissingMethods, ResetAbility, ResetAccess};
 use passquorum_domain::policy::methods::ListedMethod;
 
 impl RunContext<'_> {

@@ -11,8 +11,8 @@ mod trial;
 
 use crate::app::App;
 use crate::error::AppError;
-use crate::profiles::losses::ANY_LISTING;
-use crate::profiles::survey::UserSurvey;
+use crate::survey::UserSurvey;
+use crate::survey::losses::ANY_LISTING;
 use crate::users::listing::Freshness;
 use futures::future::BoxFuture;
 pub use loss_watcher::LossWatcher;

@@ -7,7 +7,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::state::bulk_task::{BulkMeasures, BulkTask, LockChange};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::profiles::bulk_task::{BulkSelection, parse_reason};
+use passquorum_sites_engine::bulk_task::{BulkSelection, parse_reason};
 
 /// What the form asks for.
 pub(super) struct BulkTaskForm<'c> {

@@ -15,10 +15,10 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::BulkTaskId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::audit::note::AuditNote;
+use passquorum_sites_engine::bulk_task;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::history::OperatorNames;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::bulk_task;
 use passquorum_sites_engine::visitor::FormData;
 
 /// The users on one page. Each costs a read in the directory.

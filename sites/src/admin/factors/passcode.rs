@@ -13,7 +13,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::audit::note;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::profiles::user_methods::{self, UserPasscode};
+use passquorum_sites_engine::user_methods::{self, UserPasscode};
 
 pub(crate) const PAGE_PATH: &str = "/admin/factors/passcode";
 const PASSCODE_TTL: Span = Span::hours(24);

@@ -20,7 +20,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::profiles::user_count::{self, UserCount};
+use passquorum_sites_engine::user_count::{self, UserCount};
 use passquorum_sites_engine::users::listing;
 use passquorum_sites_engine::visitor::FormData;
 use std::time::Duration;

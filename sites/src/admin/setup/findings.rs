@@ -9,7 +9,8 @@ use passquorum_domain::projections::findings::FindingCode;
 use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::{former_profiles, user_count};
+use passquorum_sites_engine::profiles::former_profiles;
+use passquorum_sites_engine::user_count;
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -19,7 +19,7 @@ use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::safeguards::Safeguard;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::user_methods;
+use passquorum_sites_engine::user_methods;
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 

@@ -8,9 +8,7 @@ use crate::notify::{enable_email, queued_emails};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::daily_task::TaskAdvance;
-use passquorum_sites_engine::profiles::profile_tasks::{
-    self, ProgressListener, RemovalSelection, TaskContext,
-};
+use passquorum_sites_engine::profile_tasks::{self, ProgressListener, RemovalSelection, TaskContext};
 use std::sync::Arc;
 
 const REMOVE: (&str, &str) = ("end_methods", "on");

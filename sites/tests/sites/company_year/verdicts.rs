@@ -4,7 +4,7 @@ use super::Year;
 use super::visit::{Refusal, Task};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
 
 impl Year {
     pub(super) async fn compare_verdicts(&mut self) {

@@ -26,7 +26,7 @@ use passquorum_sites_engine::configuration::editing::{
 use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::passwords::UserRules;
-use passquorum_sites_engine::profiles::user_count;
+use passquorum_sites_engine::user_count;
 
 async fn tracked_realm() -> World {
     let world = realm();

@@ -16,7 +16,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::RequestId;
-use passquorum_sites_engine::profiles::user_methods;
+use passquorum_sites_engine::user_methods;
 
 const PATH: &str = "/self-service/not-me";
 const LOCKED: &str = "Self-service is locked because";

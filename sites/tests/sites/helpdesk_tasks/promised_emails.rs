@@ -10,7 +10,7 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{EmailId, RequestId};
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
-use passquorum_sites_engine::profiles::user_methods;
+use passquorum_sites_engine::user_methods;
 use std::time::Duration;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];

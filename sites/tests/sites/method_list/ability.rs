@@ -8,10 +8,10 @@ use crate::size::sample;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_sites::PeerAddress;
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
-use passquorum_sites_engine::profiles::reset_ability::ResetAbility;
-use passquorum_sites_engine::profiles::reset_obstacle::ResetObstacle;
-use passquorum_sites_engine::profiles::user_count::{self, PolicyCount};
+use passquorum_sites_engine::reset_ability::ResetAbility;
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::reset_ability::obstacle::ResetObstacle;
+use passquorum_sites_engine::user_count::{self, PolicyCount};
 
 const OFFICE: [u8; 4] = [10, 1, 2, 3];
 const HOME: [u8; 4] = [203, 0, 113, 9];

@@ -17,7 +17,7 @@ use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::RealmState;
 use passquorum_factors::totp::TotpKey;
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
 
 const HOME: &str = "alice@home.example";
 

@@ -10,7 +10,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::contact_import::{self, ContactRow, ImportReport};
-use passquorum_sites_engine::profiles::user_methods::clear_objection;
+use passquorum_sites_engine::user_methods::clear_objection;
 
 const PASSWORD: [(&str, &str); 1] = [("password", "Alice-0ld-Secret")];
 const CODE_PAGE: &str = "Enter the code that we send you";

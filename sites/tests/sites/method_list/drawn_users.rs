@@ -19,9 +19,9 @@ use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites::PeerAddress;
 use passquorum_sites_engine::configuration::tracking;
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 use passquorum_sites_engine::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
-use passquorum_sites_engine::profiles::user_count;
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::user_count;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 

@@ -17,10 +17,10 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 use passquorum_sites_engine::profiles::profile_store::{self, RegisteredProfile};
-use passquorum_sites_engine::profiles::user_count;
-use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::user_count;
+use passquorum_sites_engine::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::users::{self, credential_content};
 use std::assert_matches;
 

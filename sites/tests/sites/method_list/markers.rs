@@ -12,7 +12,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::utc::Date;
-use passquorum_sites_engine::profiles::markers::MarkerPublisher;
+use passquorum_sites_engine::survey::markers::MarkerPublisher;
 use std::collections::BTreeSet;
 
 const SERVED: [&str; 3] = ["alice", "bob", "root"];

@@ -8,7 +8,7 @@ use crate::factors::shown;
 use crate::perimeter::Wire;
 use crate::sign_in::second_factor::group;
 use passquorum_factors::passkey::SoftwareAuthenticator;
-use passquorum_sites_engine::profiles::user_methods::clear_objection;
+use passquorum_sites_engine::user_methods::clear_objection;
 
 const NEW: &str = "Tide lamp cork 7";
 

@@ -12,10 +12,10 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::audit::audit_text::history_entry;
+use passquorum_sites_engine::census;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::configuration::plan::ChangePlan;
-use passquorum_sites_engine::profiles::census;
 use passquorum_sites_engine::reports::filters::find_user;
 
 #[tokio::test]

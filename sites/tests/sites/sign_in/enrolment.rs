@@ -16,7 +16,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
-use passquorum_sites_engine::profiles::user_methods::assign_passcode;
+use passquorum_sites_engine::user_methods::assign_passcode;
 
 pub(crate) async fn passcode(world: &World, name: &str) -> String {
     let name = LoginName::parse(name).unwrap();

@@ -10,8 +10,8 @@ use crate::cli::commands::{CliError, data_dir, eprint_line, escape_controls, for
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::first_password::sending::SentLink;
-use passquorum_sites_engine::profiles::profile_tasks::{MethodsReportProgress, ReportedUser, UserProblem};
-use passquorum_sites_engine::profiles::user_methods::{CredentialJson, UserMethods, UserPasscode};
+use passquorum_sites_engine::profile_tasks::{MethodsReportProgress, ReportedUser, UserProblem};
+use passquorum_sites_engine::user_methods::{CredentialJson, UserMethods, UserPasscode};
 use serde_json::{Value, json};
 use uuid::Uuid;
 

@@ -2,7 +2,7 @@
 
 use crate::cli::commands::CliError;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::profiles::profile_tasks::TaskProgress;
+use passquorum_sites_engine::profile_tasks::TaskProgress;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::io::{IsTerminal as _, Write as _, stderr};

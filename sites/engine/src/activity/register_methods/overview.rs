@@ -8,7 +8,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::{REGISTRATION_FORM_KIND, credential_kind, credentials, passkey};
 use crate::profiles::profile_store;
-use crate::profiles::reset_ability::ResetAbility;
+use crate::reset_ability::ResetAbility;
 use crate::run::{RunContext, UnlockOutcome, describe_ability};
 use crate::users::private_address::PrivateAddress;
 use crate::visitor::FormData;

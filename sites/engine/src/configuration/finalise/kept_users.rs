@@ -2,7 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::survey::{SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedUser, UserSurvey};
 use crate::users::directory_number;
 use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;

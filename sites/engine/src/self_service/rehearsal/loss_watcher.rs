@@ -2,9 +2,9 @@
 
 use crate::app::App;
 use crate::error::AppError;
-use crate::profiles::losses::{self, ANY_LISTING, Losses};
-use crate::profiles::reset_ability::ResetAbility;
-use crate::profiles::survey::UserSurvey;
+use crate::reset_ability::ResetAbility;
+use crate::survey::UserSurvey;
+use crate::survey::losses::{self, ANY_LISTING, Losses};
 use crate::users;
 use crate::users::listing::{self, Freshness};
 use futures::future::BoxFuture;

@@ -3,7 +3,7 @@
 use super::sample::{Fitness, UserSample};
 use crate::outcomes::DIRECTORY_IMPACT;
 use crate::ports::Ports;
-use crate::profiles::reset_rules::reset_options;
+use crate::reset_ability::rules::reset_options;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{AccessRight, DirectoryError, ResetOptions};

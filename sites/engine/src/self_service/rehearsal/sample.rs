@@ -2,7 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::survey::{SurveyedUser, UserSurvey};
+use crate::survey::{SurveyedUser, UserSurvey};
 use passquorum_domain::directory::{DistinguishedName, UserRef};
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::scope::{ScopeDecision, UserScope};

@@ -15,7 +15,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::audit::audit_text::history_entry;
-use passquorum_sites_engine::profiles::census;
+use passquorum_sites_engine::census;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;

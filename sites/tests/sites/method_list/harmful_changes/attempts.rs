@@ -6,7 +6,7 @@ use crate::daily_tasks::hire;
 use crate::staff::{location, sign_in};
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::state::RealmState;
-use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
+use passquorum_sites_engine::reset_ability::explanation::{self, PolicyExplanation};
 
 const METHODS: [&str; 3] = ["passkey", "app", "recovery-code"];
 /// Each with their groups and methods.

@@ -3,7 +3,7 @@
 use crate::configuration::directory_trial::has_filter;
 use crate::ports::Ports;
 use crate::ports::listings::Listing;
-use crate::profiles::survey::UserSurvey;
+use crate::survey::UserSurvey;
 use crate::users::listing::{self, Freshness};
 use futures::future::{join, join_all};
 use passquorum_domain::config::{DomainConnection, ObjectPurpose, RealmConfig};

@@ -6,7 +6,7 @@ use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::FACTOR;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Actor;
-use passquorum_sites_engine::profiles::user_methods::assign_passcode;
+use passquorum_sites_engine::user_methods::assign_passcode;
 
 /// An objection may end the first passcode, but not one that is approved after it.
 const MAX_CALLS: usize = 2;

@@ -45,7 +45,7 @@ const BATCH_SIZE: usize = 64;
 /// A listener that reads no progress for this time counts as gone.
 const LISTENER_TIMEOUT: Duration = Duration::from_secs(60);
 /// How often a task that waits for a listing reports, so that no client or proxy gives up.
-pub(super) const REPORT_INTERVAL: Duration = Duration::from_secs(5);
+pub(crate) const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// What a task needs: the ports, and the administrator who runs it.
 pub struct TaskContext {

@@ -1,9 +1,9 @@
 //! Finds the users who could reset at the last count and no longer can, because something has changed outside the realm.
 
-use super::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::reset_obstacle::ResetObstacle;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;

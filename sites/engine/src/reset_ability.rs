@@ -2,16 +2,23 @@
 //!
 //! [`ResetRules::judge`] alone decides that. Registration, invitations, verdicts, counts and plans show or count its result.
 
-use super::profile_store::{self, StoredProfile};
-use super::question_pool::QuestionPool;
-use super::reset_facts::ResetFacts;
-use super::reset_obstacle::ResetObstacle;
-use super::reset_rules::{ResetRules, has_outside_visitors};
+mod blocked_methods;
+pub mod explanation;
+pub(crate) mod facts;
+pub mod obstacle;
+pub(crate) mod rules;
+pub mod verdict;
+
 use crate::error::AppError;
 use crate::methods::choice::{ChoiceRules, is_contact};
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::{credential_kind, credentials};
 use crate::ports::Ports;
+use crate::profiles::profile_store::{self, StoredProfile};
+use crate::profiles::question_pool::QuestionPool;
+use self::facts::ResetFacts;
+use self::obstacle::ResetObstacle;
+use self::rules::{ResetRules, has_outside_visitors};
 use crate::users::DirectoryMatch;
 use crate::users::closed_account::is_closed_for;
 use futures::future::join;

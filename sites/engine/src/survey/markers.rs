@@ -3,12 +3,12 @@
 //! It uses the listing that other tasks have read. Every marker exists also without members, and the number of markers depends only
 //! on the number of accounts. So what anybody can see of them says nothing about a user.
 
-use super::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::error::AppError;
 use crate::methods::credential_kind;
 use crate::methods::credentials::has_usable;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
+use crate::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;

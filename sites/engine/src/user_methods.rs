@@ -2,6 +2,9 @@
 //!
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
+pub mod objectors;
+pub(crate) mod removal;
+
 use crate::audit::note::with_ticket;
 use crate::contacts::ContactStatus;
 use crate::error::AppError;
@@ -13,7 +16,6 @@ use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::methods::{credential_changes, credentials, passcodes, suspension};
 use crate::ports::Ports;
 use crate::profiles::disputed_profile::DisputedProfile;
-use crate::profiles::removal;
 use crate::users::{DirectoryMatches, UserMatch, standing};
 use crate::visitor::session::StaffSession;
 use crate::{notify, users};

@@ -1,8 +1,8 @@
 //! Logon names for records that go to other systems. A name is never worth a late record: the caller gets the names that
 //! are found in a short time, and a census that takes longer goes on for later records.
 
+use crate::census;
 use crate::ports::Ports;
-use crate::profiles::census;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};

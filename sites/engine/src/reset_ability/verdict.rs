@@ -1,17 +1,17 @@
 //! Whether one user can reset their own password now, and if not, the first thing in their way.
 
-use super::blocked_methods::BlockedMethods;
-use super::profile_store::StoredProfile;
-use super::reset_ability::{MissingMethods, ResetAccess};
-use super::reset_facts::ResetFacts;
-use super::reset_obstacle::ResetObstacle;
-use super::reset_rules::{ResetRules, has_outside_visitors};
-use super::user_methods;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::methods::credentials;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
+use crate::profiles::profile_store::StoredProfile;
+use crate::reset_ability::blocked_methods::BlockedMethods;
+use crate::reset_ability::facts::ResetFacts;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::reset_ability::rules::{ResetRules, has_outside_visitors};
+use crate::reset_ability::{MissingMethods, ResetAccess};
+use crate::user_methods;
 use crate::users;
 use crate::users::DirectoryMatch;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -173,7 +173,7 @@ impl ResetVerdict {
 }
 
 /// Whether a user who keeps only `stored` may still pass a reset. Locks do not count, because they end.
-pub(super) async fn may_reset_without_credentials(
+pub(crate) async fn may_reset_without_credentials(
     ports: &Ports,
     state: &RealmState,
     policy: &ManagementPolicy,

@@ -5,7 +5,7 @@ use crate::error::AppError;
 use crate::methods::FactorOwner;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
-use crate::profiles::user_methods;
+use crate::user_methods;
 use crate::users;
 use crate::users::listing::{self, Freshness};
 use passquorum_domain::authentication::credential::Credential;

@@ -1,11 +1,11 @@
 //! Explains for administrators whether a user can reset their password, and which policy serves them.
 
-use super::profile_store;
-use super::reset_obstacle::ResetObstacle;
-use super::reset_verdict::ResetVerdict;
 use crate::error::AppError;
 use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
+use crate::profiles::profile_store;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::reset_ability::verdict::ResetVerdict;
 use crate::users;
 use crate::users::UserMatch;
 use crate::users::missing_groups::{self, MissingGroup};

@@ -25,7 +25,7 @@ impl<'c> ResetRules<'c> {
         Self::at_time(config, policy, Timestamp(u64::MAX))
     }
 
-    pub(super) fn at_time(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
+    pub(crate) fn at_time(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
         let [inside, outside] = [Location::Inside, Location::Outside].map(|location| {
             let workflow = policy
                 .workflow(WorkflowKind::ForgotPassword)

@@ -8,7 +8,7 @@ use super::{CONCURRENT_USERS, open_users, user_ref};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
-use crate::profiles::removal::{self, ProfileRemoval};
+use crate::user_methods::removal::{self, ProfileRemoval};
 use crate::users::{self, DirectoryMatch, DirectoryMatches, read_back};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};

@@ -1,11 +1,15 @@
 //! Judges each user of the listings under one configuration, by the same functions as a lookup of one user.
 
-use super::reset_ability::ResetAbility;
-use super::reset_facts::ResetFacts;
-use super::reset_rules::ResetRules;
+pub mod live_count;
+pub(crate) mod losses;
+pub mod markers;
+
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::ports::listings::{ListedAccount, Listing};
+use crate::reset_ability::ResetAbility;
+use crate::reset_ability::facts::ResetFacts;
+use crate::reset_ability::rules::ResetRules;
 use crate::users;
 use crate::users::directory_number::NumberTrust;
 use crate::users::listing::{self, Freshness};

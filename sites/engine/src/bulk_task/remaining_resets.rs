@@ -5,7 +5,7 @@ use super::user_ref;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, StoredProfile};
-use crate::profiles::reset_verdict;
+use crate::reset_ability::verdict;
 use crate::users;
 use crate::users::standing::{self, ServingPolicy};
 use passquorum_domain::directory::ObjectGuid;
@@ -54,5 +54,5 @@ async fn may_reset(ports: &Ports, dry_run: &BulkDryRun, guid: ObjectGuid) -> Res
     } else {
         profile_store::read(ports, &*matched.directory, &matched.record.user).await?
     };
-    reset_verdict::may_reset_without_credentials(ports, &state, policy, matched, &stored).await
+    verdict::may_reset_without_credentials(ports, &state, policy, matched, &stored).await
 }

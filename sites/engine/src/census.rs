@@ -1,10 +1,12 @@
 //! The census: each user with name, place and policy. The audit knows users only by keyed hashes, so reports and flat records take
 //! their names from here.
 
+pub mod logon_names;
+
 use crate::app::App;
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::user_count;
+use crate::user_count;
 use crate::users::listing::{self, Freshness, Job, RECENT_AGE};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::ports::history::CensusUser;

@@ -1,12 +1,12 @@
 //! The facts about one user that decide whether they can reset, from the directory or from a listing.
 
-use super::profile_store::StoredProfile;
-use super::reset_rules::{ResetRules, reset_options};
 use crate::error::AppError;
 use crate::methods::factor_status::{self, FactorStatus};
 use crate::methods::{self, FactorOwner, credentials};
 use crate::ports::Ports;
 use crate::ports::listings::ListedAccount;
+use crate::profiles::profile_store::StoredProfile;
+use crate::reset_ability::rules::{ResetRules, reset_options};
 use crate::users::directory_number::NumberTrust;
 use crate::users::private_address::PrivateAddress;
 use crate::users::{DirectoryMatch, standing};
@@ -122,7 +122,7 @@ impl<'p> ResetFacts<'p> {
     }
 
     /// Asks the directory nothing.
-    pub(super) fn from_listing(
+    pub(crate) fn from_listing(
         state: &RealmState,
         rules: &ResetRules<'_>,
         account: &ListedAccount,

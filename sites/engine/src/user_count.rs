@@ -1,13 +1,13 @@
 //! Counts how many users each policy serves, and how many of them can reset, must update their profile or are locked. It stores nothing.
 //! A domain that does not answer is left out and named, so that the numbers of the others still appear.
 
-use super::profile_tasks::{ProfileTaskError, REPORT_INTERVAL};
-use super::reset_ability::ResetAbility;
-use super::reset_obstacle::ResetObstacle;
-use super::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
+use crate::profile_tasks::{ProfileTaskError, REPORT_INTERVAL};
+use crate::reset_ability::ResetAbility;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;

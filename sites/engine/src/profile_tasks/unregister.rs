@@ -6,12 +6,12 @@ use super::{
     UserProblem, batches, logon_name, to_user_failure,
 };
 use crate::audit::note::AuditNote;
+use crate::bulk_task;
 use crate::error::AppError;
 use crate::methods::credential_emails;
 use crate::ports::Ports;
-use crate::profiles::bulk_task;
 use crate::profiles::profile_store::{self, StoredProfile};
-use crate::profiles::removal::remove_stored;
+use crate::user_methods::removal::remove_stored;
 use crate::users;
 use crate::users::listing::{self, Freshness};
 use futures::future::try_join_all;

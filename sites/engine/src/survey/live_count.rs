@@ -1,10 +1,10 @@
 //! Counts the registered users for the dashboard, from the present state and the last listings.
 
-use super::reset_obstacle::ResetObstacle;
-use super::survey::{SurveyedUser, UserSurvey};
 use crate::app::App;
 use crate::app::registered_count::RegisteredCount;
 use crate::ports::Ports;
+use crate::reset_ability::obstacle::ResetObstacle;
+use crate::survey::{SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;
