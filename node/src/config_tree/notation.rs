@@ -3,7 +3,7 @@
 use super::locate::line_at;
 use super::off::OFF;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::settings;
+use passquorum_sites_engine::settings;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};

@@ -33,10 +33,10 @@ mod unlock_account;
 pub use captcha::{CaptchaCheck, CaptchaView};
 pub use kinds::{from_key, kinds};
 
-use crate::configuration::settings::Setting;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::run::{ActivityState, RunContext, RunValues, StepResult, update};
+use crate::settings::Setting;
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use passquorum_async_methods::async_methods;

@@ -34,7 +34,6 @@ pub mod scripts;
 pub mod sealed_passwords;
 pub mod service_checks;
 pub mod service_secrets;
-pub mod settings;
 pub mod setup;
 pub mod tracking;
 pub mod unlikely_values;

@@ -41,6 +41,7 @@ pub mod request_log;
 pub mod reset_ability;
 pub mod run;
 pub mod self_service;
+pub mod settings;
 pub mod staff;
 pub mod survey;
 pub mod tokens;

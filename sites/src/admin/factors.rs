@@ -24,8 +24,8 @@ use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, Re
 use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::service_secrets::{self, PlaintextSecret, SecretEdit};
-use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::settings::Setting;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

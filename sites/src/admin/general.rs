@@ -20,7 +20,7 @@ use passquorum_domain::config::schedule::{Schedule, TaskKind};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, MirrorSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::ObjectKind;
-use passquorum_sites_engine::configuration::settings::general as settings;
+use passquorum_sites_engine::settings::general as settings;
 use std::collections::BTreeMap;
 
 pub(super) const PAGE_PATH: &str = "/admin/general";

@@ -15,9 +15,9 @@ use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::configuration::settings::general::OFFERED_LANGUAGES;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Locales, Texts};
+use passquorum_sites_engine::settings::general::OFFERED_LANGUAGES;
 use std::collections::BTreeSet;
 
 pub(super) const PAGE_PATH: &str = "/admin/languages";

@@ -17,8 +17,8 @@ use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, Re
 use passquorum_domain::email::{EmailSettings, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_sites_engine::configuration::settings::{Setting, email as settings};
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::settings::{Setting, email as settings};
 use serde::Serialize;
 
 pub(super) const PAGE_PATH: &str = "/admin/mail";

@@ -6,7 +6,7 @@
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, Setting, SettingInput, duration_paths};
+use passquorum_sites_engine::settings::{ALL_SECTIONS, Setting, SettingInput, duration_paths};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};

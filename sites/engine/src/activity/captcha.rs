@@ -7,12 +7,12 @@
 
 use super::{ActivityHandler, PreviewContext};
 use crate::attempt::limits;
-use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::ports::Ports;
 use crate::run::{RunContext, StepResult};
+use crate::settings::{Setting, SettingInput, setting};
 use crate::visitor::FormData;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextInputKind};

@@ -1,12 +1,12 @@
 //! *Authenticate with a factor*: one of the methods of [`crate::methods`] as a step of a run.
 
 use super::{ActivityHandler, PreviewContext};
-use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::methods;
 use crate::methods::{MethodOutcome, method_for, method_id};
 use crate::run::{ActivityState, RunContext, StepResult};
+use crate::settings::{Setting, SettingInput, setting};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use passquorum_async_methods::async_methods;

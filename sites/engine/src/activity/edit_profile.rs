@@ -2,13 +2,13 @@
 //! shows all errors at once, field by field, and never shows answers again. A private email address stays.
 
 use super::{ActivityHandler, PreviewContext, confirm, hooks};
-use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::profiles::profile_store::{self, RegisteredProfile};
 use crate::profiles::stored_answers;
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
+use crate::settings::{Setting, SettingInput, setting};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
     InputKind, Legend, Paragraph, StepButton, StepChoice, StepField, StepFieldGroup, StepForm, TextInputKind,

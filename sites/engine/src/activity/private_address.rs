@@ -9,13 +9,13 @@ mod store;
 
 use super::email_code::{self, CodePurpose};
 use super::{ActivityHandler, PreviewContext, confirm, hooks};
-use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::profiles::profile_store;
 use crate::run::{ActivityState, RunContext, StepResult};
+use crate::settings::{Setting, SettingInput, setting};
 use crate::users::own_domains::OwnDomains;
 use crate::users::private_address::{PrivateAddress, is_work_address};
 use crate::visitor::FormData;

@@ -7,9 +7,6 @@ use super::check_factor::step_result;
 use super::choose_method::can_pass_list;
 use super::confirm::{self, BACK_BUTTON};
 use super::{ActivityHandler, PreviewContext, handler};
-use crate::configuration::settings::{
-    Setting, SettingInput, SettingOption, option, option_with_hint, setting,
-};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
@@ -17,6 +14,7 @@ use crate::methods;
 use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::methods::{MethodOutcome, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
+use crate::settings::{Setting, SettingInput, SettingOption, option, option_with_hint, setting};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepButton, StepFieldGroup, StepForm};
 use futures::future::{OptionFuture, join};

@@ -1,7 +1,6 @@
 //! *Reset password*: a new password without the old one, under the stricter of the policy's and the domain's rules.
 
 use super::{ActivityHandler, PreviewContext, hooks, new_password};
-use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::first_password;
@@ -14,6 +13,7 @@ use crate::passwords::reset_write::ResetWrite;
 use crate::passwords::{AcceptedPassword, CONTRADICTORY_RULES, UserRules};
 use crate::run::RunSubject;
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
+use crate::settings::{Setting, SettingInput, setting};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepField, StepFieldGroup, StepForm, TextInputKind};
 use passquorum_async_methods::async_methods;

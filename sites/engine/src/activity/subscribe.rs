@@ -2,12 +2,10 @@
 //! small record in the realm's state, not in the directory: every email needs it, also for users without a profile.
 
 use super::{ActivityHandler, PreviewContext, hooks};
-use crate::configuration::settings::{
-    Setting, SettingInput, SettingOption, option, option_with_hint, setting,
-};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult};
+use crate::settings::{Setting, SettingInput, SettingOption, option, option_with_hint, setting};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
     InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,

@@ -12,8 +12,8 @@ use passquorum_domain::policy::workflow::{
     PasswordAuthentication, QuestionAuthentication, QuestionSelection,
 };
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::Setting;
-use passquorum_sites_engine::configuration::settings::factors::{QUESTIONS_FADE, REQUIREMENT_SETTINGS};
+use passquorum_sites_engine::settings::Setting;
+use passquorum_sites_engine::settings::factors::{QUESTIONS_FADE, REQUIREMENT_SETTINGS};
 
 const QUESTIONS_OPTION: &str = "questions";
 const PASSWORD_OPTION: &str = "password";

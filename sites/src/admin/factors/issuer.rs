@@ -11,10 +11,10 @@ use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, OidcIssue
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites_engine::configuration::settings::factors::{
+use passquorum_sites_engine::settings::factors::{
     ASSURANCE_SETTINGS, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER_SETTINGS,
 };
-use passquorum_sites_engine::configuration::settings::to_json_fields;
+use passquorum_sites_engine::settings::to_json_fields;
 use serde_json::json;
 
 const FIELD_PREFIX: &str = "issuer";

@@ -11,7 +11,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{
     FactorSettings, MessageProvider, ProviderRequest, ProviderTemplate,
 };
-use passquorum_sites_engine::configuration::settings::factors::{
+use passquorum_sites_engine::settings::factors::{
     CODE_SETTINGS, COUNTRY_CODE, PROVIDER_PASSWORD, PROVIDER_SETTINGS, RECIPIENT_SETTINGS, REQUEST_SETTINGS,
 };
 

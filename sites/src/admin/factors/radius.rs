@@ -8,10 +8,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, RadiusServer, RadiusSettings};
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::service_secrets::placeholder;
-use passquorum_sites_engine::configuration::settings::factors::{
-    RADIUS_SERVER_SETTINGS, RADIUS_SETTINGS, SHARED_SECRET,
-};
-use passquorum_sites_engine::configuration::settings::to_json_fields;
+use passquorum_sites_engine::settings::factors::{RADIUS_SERVER_SETTINGS, RADIUS_SETTINGS, SHARED_SECRET};
+use passquorum_sites_engine::settings::to_json_fields;
 use serde_json::{Map, Value, json};
 
 const FIELD_PREFIX: &str = "radius";

@@ -6,7 +6,7 @@ use crate::admin::form::inputs::FormSection;
 use crate::admin::form::setting_inputs;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_sites_engine::configuration::settings::factors::SITE_SETTINGS;
+use passquorum_sites_engine::settings::factors::SITE_SETTINGS;
 
 pub(super) struct SitesForm;
 

@@ -8,7 +8,7 @@ use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffSignIn};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites_engine::configuration::settings::factors::{
+use passquorum_sites_engine::settings::factors::{
     BULK_APPROVAL, EMERGENCY_GROUPS, KERBEROS_SIGN_IN, REAUTH_INTERVAL, SECOND_FACTOR_ROLES, SECOND_FACTORS,
     SIGN_IN_METHODS, STAFF_ISSUERS, STAFF_LIMITS,
 };

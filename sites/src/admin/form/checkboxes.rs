@@ -4,7 +4,7 @@ use super::fields::FormReader;
 use super::inputs::EditInput;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_sites_engine::configuration::settings::Setting;
+use passquorum_sites_engine::settings::Setting;
 use std::fmt::Display;
 use std::str::FromStr;
 

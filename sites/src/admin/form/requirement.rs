@@ -7,9 +7,7 @@ use super::setting_inputs;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{PrivilegedRequirement, ProofRequirement};
-use passquorum_sites_engine::configuration::settings::factors::{
-    PRIVILEGED_REQUIREMENT, REQUIREMENT_SETTINGS,
-};
+use passquorum_sites_engine::settings::factors::{PRIVILEGED_REQUIREMENT, REQUIREMENT_SETTINGS};
 
 /// What the form proposes for privileged users.
 const DEFAULT_PRIVILEGED_REQUIREMENT: ProofRequirement =

@@ -4,9 +4,7 @@ use super::duration;
 use super::fields::FormReader;
 use super::inputs::{EditInput, InputControl};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::settings::{
-    Setting, SettingInput, SettingOption, to_json_fields,
-};
+use passquorum_sites_engine::settings::{Setting, SettingInput, SettingOption, to_json_fields};
 use passquorum_text::{read_pasted_link, read_pasted_name, split_pasted_list, split_pasted_values};
 use serde::Serialize;
 use serde::de::DeserializeOwned;

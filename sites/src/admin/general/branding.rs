@@ -14,7 +14,7 @@ use axum::response::Response;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::{Branding, ConfigChange, GeneralSettings, Logo, RealmConfig};
-use passquorum_sites_engine::configuration::settings::general as settings;
+use passquorum_sites_engine::settings::general as settings;
 
 const FIELD_PREFIX: &str = "general.looks";
 const ACCENT_FIELD: &str = "general.looks.accent";

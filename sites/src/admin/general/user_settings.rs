@@ -4,7 +4,7 @@ use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{FormSection, InputControl};
 use crate::admin::form::setting_inputs;
 use passquorum_domain::config::{GeneralSettings, LogonIdentifier, LogonSettings, PersonSearch};
-use passquorum_sites_engine::configuration::settings::general as settings;
+use passquorum_sites_engine::settings::general as settings;
 use std::collections::BTreeSet;
 
 const LOGON_PREFIX: &str = "general.logon";

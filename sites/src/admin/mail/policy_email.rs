@@ -15,7 +15,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use passquorum_domain::config::{Branding, ConfigChange, ConfigProblem, Logo};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_sites_engine::configuration::settings::email::{POLICY_EMAIL, POLICY_LOGO};
+use passquorum_sites_engine::settings::email::{POLICY_EMAIL, POLICY_LOGO};
 
 const FIELD_PREFIX: &str = "mail";
 

@@ -14,7 +14,7 @@ use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::controller::published::FailureMode;
-use passquorum_sites_engine::configuration::settings::password as settings;
+use passquorum_sites_engine::settings::password as settings;
 
 pub(in crate::admin) const CONTROLLERS_PATH: &str = "/admin/passwords/controllers";
 

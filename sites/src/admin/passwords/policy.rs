@@ -17,9 +17,9 @@ use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, 
 use passquorum_domain::ports::{ObjectKind, random_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
-use passquorum_sites_engine::configuration::settings::password as settings;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::passwords::what_if::preview_change;
+use passquorum_sites_engine::settings::password as settings;
 
 pub(in crate::admin) const NEW_POLICY_PATH: &str = "/admin/passwords/policies/new";
 const POSITION_FIELD: &str = "place";

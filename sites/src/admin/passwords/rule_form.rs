@@ -15,7 +15,7 @@ use passquorum_rules::rule::{
     KeyboardLayout, KeyboardRule, PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule,
     SimilarityRule, SymmetryRule,
 };
-use passquorum_sites_engine::configuration::settings::{Setting, password as settings, to_json_fields};
+use passquorum_sites_engine::settings::{Setting, password as settings, to_json_fields};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};

@@ -15,9 +15,9 @@ use passquorum_domain::config::{ConfigProblem, RealmConfig, ValidationError};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::connected_systems;
 use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, fill_token, placeholder};
-use passquorum_sites_engine::configuration::settings::password as settings;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::settings::password as settings;
 use serde_json::json;
 
 /// No name of a system has a hyphen.

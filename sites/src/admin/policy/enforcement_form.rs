@@ -6,7 +6,7 @@ use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::setting_inputs;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
-use passquorum_sites_engine::configuration::settings::policy as settings;
+use passquorum_sites_engine::settings::policy as settings;
 use std::collections::BTreeSet;
 
 const FIELD_PREFIX: &str = "enforcement";

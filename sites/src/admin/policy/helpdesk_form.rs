@@ -8,7 +8,7 @@ use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy};
-use passquorum_sites_engine::configuration::settings::helpdesk as settings;
+use passquorum_sites_engine::settings::helpdesk as settings;
 use uuid::Uuid;
 
 const FIELD_PREFIX: &str = "helpdesk";

@@ -15,11 +15,9 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
 use passquorum_sites_engine::configuration::default_policy;
-use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT_SETTINGS;
-use passquorum_sites_engine::configuration::settings::policy::{
-    FIRST_PASSWORD, OFFERED_METHODS, QUESTIONS_UNTIL,
-};
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::settings::factors::REQUIREMENT_SETTINGS;
+use passquorum_sites_engine::settings::policy::{FIRST_PASSWORD, OFFERED_METHODS, QUESTIONS_UNTIL};
 use std::collections::BTreeMap;
 
 const FIELD_PREFIX: &str = "methods";

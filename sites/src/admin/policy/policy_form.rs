@@ -22,8 +22,8 @@ use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::workflow::{Identifier, Workflow, WorkflowKind};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
 use passquorum_sites_engine::configuration::default_policy;
-use passquorum_sites_engine::configuration::settings::general::LOCKOUT_SETTINGS;
-use passquorum_sites_engine::configuration::settings::policy as settings;
+use passquorum_sites_engine::settings::general::LOCKOUT_SETTINGS;
+use passquorum_sites_engine::settings::policy as settings;
 use uuid::Uuid;
 
 /// A new policy with default settings.

@@ -9,7 +9,7 @@ use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
-use passquorum_sites_engine::configuration::settings::reports::{ALLOWANCE_SETTINGS, EMAILED_REPORTS};
+use passquorum_sites_engine::settings::reports::{ALLOWANCE_SETTINGS, EMAILED_REPORTS};
 
 pub(in crate::admin) const PAGE_PATH: &str = "/admin/reports/settings";
 const FIELD_PREFIX: &str = "general.reports";

@@ -15,8 +15,8 @@ use axum::extract::Path;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_sites_engine::configuration::settings::Setting;
-use passquorum_sites_engine::configuration::settings::policy::{
+use passquorum_sites_engine::settings::Setting;
+use passquorum_sites_engine::settings::policy::{
     DEPUTIES, GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, PROTECTED_GROUPS,
     SAFEGUARD_SETTINGS, VOUCHING,
 };

@@ -24,10 +24,10 @@ use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
 use passquorum_sites_engine::configuration::service_checks;
-use passquorum_sites_engine::configuration::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Records what is wrong in `fields`.

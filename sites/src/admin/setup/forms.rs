@@ -13,8 +13,8 @@ use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::ObjectKind;
-use passquorum_sites_engine::configuration::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::settings::general::NETWORK_SETTINGS;
 use passquorum_sites_engine::visitor::Visitor;
 
 pub(super) const ORGANISATION_FIELD: &str = "general.organisation";

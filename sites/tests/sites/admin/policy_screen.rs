@@ -9,7 +9,7 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_sites::admin::policy::policy_form::new_policy;
-use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, SettingInput};
+use passquorum_sites_engine::settings::{ALL_SECTIONS, SettingInput};
 use uuid::Uuid;
 
 const ADVANCED: &str = "<details id=\"advanced\"";

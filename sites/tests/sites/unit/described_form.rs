@@ -5,7 +5,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_sites::admin::form::fields::FormReader;
 use passquorum_sites::admin::form::inputs::FormSection;
 use passquorum_sites::admin::form::setting_inputs::{inputs, read};
-use passquorum_sites_engine::configuration::settings::general::{MONITORING_SETTINGS, ORGANISATION_SETTINGS};
+use passquorum_sites_engine::settings::general::{MONITORING_SETTINGS, ORGANISATION_SETTINGS};
 use passquorum_sites_engine::visitor::FormData;
 
 #[test]

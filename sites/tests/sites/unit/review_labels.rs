@@ -1,7 +1,7 @@
 //! The labels in the review of a change.
 
 use passquorum_sites::admin::form::review::labels::{MEMBER_LABELS, schema_settings};
-use passquorum_sites_engine::configuration::settings;
+use passquorum_sites_engine::settings;
 
 #[test]
 fn every_described_type_can_be_reached_and_every_member_names_one() {

@@ -1,7 +1,7 @@
 //! Changes of the configuration that may close a way in. The analysis tries each, and names only one that does.
 
 use crate::configuration::safeguards::{NO_QUESTIONS, REGISTRATION_DEADLINE, Safeguard};
-use crate::configuration::settings::policy::OFFERED_METHODS;
+use crate::settings::policy::OFFERED_METHODS;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;

@@ -7,7 +7,7 @@ use super::values::{ValueFormatter, variant};
 use crate::admin::time_zone::{ZONE_LABEL, time_of_day};
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::{ObjectChange, RealmConfig};
-use passquorum_sites_engine::configuration::settings::SettingInput;
+use passquorum_sites_engine::settings::SettingInput;
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeSet;

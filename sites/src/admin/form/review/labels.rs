@@ -2,7 +2,7 @@
 
 use passquorum_domain::config::{ConfigProblem, ObjectChange, ObjectDifference, PathPart, RealmConfig};
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, to_json_fields};
+use passquorum_sites_engine::settings::{self, Setting, SettingInput, to_json_fields};
 
 /// The members that lead to other settings: the member before it if that matters, the member, its label unless a setting has one,
 /// and the type of its settings in [`settings::ALL_SECTIONS`]. A member with the label `-` is left out of labels.

@@ -9,7 +9,7 @@ use passquorum_domain::config::schedule::Schedule;
 use passquorum_domain::config::{FieldDifference, RealmConfig};
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::Workflow;
-use passquorum_sites_engine::configuration::settings::SettingInput;
+use passquorum_sites_engine::settings::SettingInput;
 use serde_json::Value;
 use std::collections::BTreeMap;
 

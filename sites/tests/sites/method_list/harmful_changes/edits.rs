@@ -2,7 +2,7 @@
 
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, Setting, SettingInput};
+use passquorum_sites_engine::settings::{ALL_SECTIONS, Setting, SettingInput};
 use serde_json::Value;
 
 /// One change and its reverse, each named like `policies.lockout.threshold up`.

@@ -103,7 +103,7 @@ const fn section(
     SettingsSection { schema, title, location, settings }
 }
 
-/// Every type that has settings, in the order of the manual; those of activities are in [`crate::activity`].
+/// Every type that has settings, in the order of the manual; those of activities are beside their handlers.
 pub const ALL_SECTIONS: &[SettingsSection] = &[
     section("Connection", "Domains", "connections/NAME.toml", &[connection::DOMAIN_SETTINGS]),
     section(
