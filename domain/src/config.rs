@@ -303,7 +303,7 @@ impl RealmConfig {
         let mut ids = BTreeSet::new();
         for (index, policy) in self.policies.iter().enumerate() {
             let path = format!("policies[{index}]");
-            validator.check_policy(&path, policy);
+            validator.check_policy(&path, policy, &self.general.passwords.word_lists);
             if !names.insert(policy.name.to_lowercase()) {
                 validator.add_error(
                     format!("{path}.name"),

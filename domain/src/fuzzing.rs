@@ -149,11 +149,11 @@ pub(crate) mod tests {
     use crate::authentication::lockout::LockoutSettings;
     use crate::config::{DirectoryEndpoint, DomainConnection};
     use crate::policy::ManagementPolicy;
-    use crate::policy::password_rules::{LengthRule, PasswordRule};
     use crate::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
     use crate::policy::scope::{RoleScope, UserScope};
     use crate::policy::workflow::Workflow;
     use crate::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
+    use passquorum_rules::rule::{LengthRule, Rule};
     use uuid::Uuid;
 
     fn dn(text: &str) -> DistinguishedName {
@@ -202,7 +202,7 @@ pub(crate) mod tests {
                 keep_mandatory_answers: false,
             },
             lockout: LockoutSettings::DEFAULT,
-            password_rules: vec![PasswordRule::Length(LengthRule { min: 8, max: 64 })],
+            password_rules: vec![Rule::Length(LengthRule { min: 8, max: 64 }).into()],
             notices: crate::email::NoticeRecipients::default(),
             helpdesk: crate::policy::helpdesk::HelpdeskPolicy::default(),
             enforcement: crate::policy::enforcement::EnforcementRules::default(),

@@ -27,7 +27,7 @@ use self::enforcement::EnforcementRules;
 use self::first_password::FirstPasswordSettings;
 use self::helpdesk::HelpdeskPolicy;
 use self::methods::MethodList;
-use self::password_rules::PasswordRule;
+use self::password_policy::PolicyRule;
 use self::qa::QaPolicy;
 use self::safeguards::Safeguards;
 use self::scope::UserScope;
@@ -36,6 +36,7 @@ use crate::authentication::lockout::LockoutSettings;
 use crate::email::{NoticeRecipients, PolicyEmail};
 use crate::types::document;
 use crate::types::ids::{PolicyId, WorkflowId};
+use passquorum_rules::rule::Rule;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -53,7 +54,8 @@ pub struct ManagementPolicy {
     /// When wrong answers lock a user out.
     pub lockout: LockoutSettings,
     /// Password rules in addition to the domain's, for the users whom no password policy is for.
-    pub password_rules: Vec<PasswordRule>,
+    #[serde(with = "password_rules")]
+    pub password_rules: Vec<PolicyRule>,
     /// What users can do.
     pub workflows: Vec<Workflow>,
     /// Who gets notices about the results by email.
@@ -124,7 +126,7 @@ impl ManagementPolicy {
     /// Whether it refuses passwords that are known from breaches, for which nodes need a list of them.
     #[must_use]
     pub fn refuses_breached(&self) -> bool {
-        self.password_rules.iter().any(|rule| matches!(rule, PasswordRule::Breached(_)))
+        self.password_rules.iter().any(|rule| matches!(rule.rule, Rule::Breached(_)))
     }
 
     /// The notices that its users may turn off, in any workflow that they can start.

@@ -61,16 +61,21 @@ impl PasswordSettings {
     pub fn active_policies(&self) -> impl Iterator<Item = &PasswordPolicy> {
         self.policies.iter().filter(|policy| policy.mode != PolicyMode::Off)
     }
-
-    /// Whether any policy, even one that is off, needs to know about earlier passwords.
-    pub(crate) fn needs_records(&self) -> bool {
-        let has_lengths =
-            |policy: &PasswordPolicy| policy.age_rule().is_some_and(|age| !age.by_length.is_empty());
-        self.policies.iter().any(|policy| policy.history_len() > 0 || has_lengths(policy))
-    }
 }
 
 impl RealmConfig {
+    /// Whether any policy, even one that is off, needs to know about earlier passwords.
+    pub(crate) fn needs_password_records(&self) -> bool {
+        let dedicated = self.general.passwords.policies.iter().flat_map(|policy| &policy.rules);
+        dedicated.chain(self.policies.iter().flat_map(|policy| &policy.password_rules)).any(
+            |rule| match &rule.rule {
+                Rule::History(rule) => rule.remembered > 0,
+                Rule::Age(rule) => !rule.by_length.is_empty(),
+                _ => false,
+            },
+        )
+    }
+
     /// Whether any rule needs the list of breached passwords.
     #[must_use]
     pub fn refuses_breached(&self) -> bool {

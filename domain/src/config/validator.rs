@@ -10,7 +10,6 @@ use crate::authentication::passcode::Passcode;
 use crate::directory::{CLIENT_CONTROLLER, DistinguishedName, START_TLS_SCHEME};
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskWorkflow};
-use crate::policy::password_rules::{LegacyDictionaryRule, PasswordRule};
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::policy::scope::UserScope;
 use crate::policy::workflow::{Activity, QuestionAuthentication, QuestionSelection, WorkflowKind};
@@ -171,7 +170,7 @@ impl ConfigValidator {
         }
     }
 
-    pub(super) fn check_policy(&mut self, path: &str, policy: &ManagementPolicy) {
+    pub(super) fn check_policy(&mut self, path: &str, policy: &ManagementPolicy, lists: &WordLists) {
         self.check_text(&format!("{path}.name"), &policy.name, 1..=100);
         for (index, scope) in policy.scope.iter().enumerate() {
             self.check_scope(&format!("{path}.scope[{index}]"), scope);
@@ -185,7 +184,7 @@ impl ConfigValidator {
             );
         }
         self.check_qa_policy(&format!("{path}.qa"), &policy.qa);
-        self.check_legacy_rules(&format!("{path}.password_rules"), &policy.password_rules);
+        self.check_own_rules(&format!("{path}.password_rules"), &policy.password_rules, lists);
         self.check_helpdesk(&format!("{path}.helpdesk"), policy);
         self.check_method_list(path, policy);
         self.check_enforcement(&format!("{path}.enforcement"), &policy.enforcement);
@@ -365,33 +364,6 @@ impl ConfigValidator {
         }
         if !(1..=200).contains(&qa.min_question_length) {
             self.add_error(format!("{path}.min_question_length"), range_error(1, 200, LimitUnit::Characters));
-        }
-    }
-
-    pub(super) fn check_legacy_rules(&mut self, path: &str, rules: &[PasswordRule]) {
-        for (index, rule) in rules.iter().enumerate() {
-            let path = format!("{path}[{index}]");
-            match rule {
-                PasswordRule::Dictionary(rule) => self.check_dictionary(&format!("{path}.words"), rule),
-                PasswordRule::Properties(rule) => {
-                    if rule.properties.is_empty() {
-                        self.add_error(format!("{path}.properties"), ValidationError::NoProperty);
-                    }
-                    if !(1..=50).contains(&rule.shortest) {
-                        self.add_error(format!("{path}.shortest"), range_error(1, 50, LimitUnit::Characters));
-                    }
-                }
-                rule => self.check_password_rule(&path, &rule.into(), &WordLists::new()),
-            }
-        }
-    }
-
-    fn check_dictionary(&mut self, path: &str, rule: &LegacyDictionaryRule) {
-        if rule.words.is_empty() || rule.words.len() > LegacyDictionaryRule::MAX_WORDS {
-            self.add_error(path.to_owned(), ValidationError::Words);
-        }
-        for (index, word) in rule.words.iter().enumerate() {
-            self.check_text(&format!("{path}[{index}]"), word, 3..=50);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Where a manager or deputy can vouch, and what they and the user pass for it.
 
-use super::{ConfigChange, RealmConfig};
+use super::RealmConfig;
 use crate::policy::ManagementPolicy;
 use crate::policy::safeguards::Location;
 use crate::policy::workflow::{Activity, WorkflowKind};
@@ -32,16 +32,5 @@ impl RealmConfig {
             self.expand_activities(policy, policy.workflow(WorkflowKind::ForgotPassword)?, location, now);
         let proofs = steps.into_iter().take_while(|step| !matches!(step, Activity::ResetPassword(_)));
         Some(proofs.filter(Activity::authenticates).collect())
-    }
-}
-
-impl ConfigChange {
-    pub(crate) fn has_vouching(&self) -> bool {
-        let policies = match self {
-            Self::PutPolicy(policy) => std::slice::from_ref(&**policy),
-            Self::Replace(config) => &config.policies,
-            _ => return false,
-        };
-        policies.iter().any(|policy| policy.safeguards.vouching || !policy.safeguards.deputies.is_empty())
     }
 }

@@ -8,6 +8,7 @@ use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{AgeRule, ComplexityRule, Rule};
 use passquorum_rules::scope::PolicyScope;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::fmt;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,6 +74,9 @@ pub struct PolicyRule {
     pub text: String,
     #[serde(default, skip_serializing_if = "Translations::is_empty")]
     pub texts: Translations,
+    /// A dictionary's words in the case in which the [short form](super::password_rules) stores them, if that is not lower case.
+    #[serde(skip)]
+    pub typed_words: Option<BTreeSet<String>>,
 }
 
 impl PolicyRule {
@@ -84,7 +88,13 @@ impl PolicyRule {
 
 impl From<Rule> for PolicyRule {
     fn from(rule: Rule) -> Self {
-        Self { rule, sites_only: false, text: String::new(), texts: Translations::default() }
+        Self {
+            rule,
+            sites_only: false,
+            text: String::new(),
+            texts: Translations::default(),
+            typed_words: None,
+        }
     }
 }
 
@@ -208,7 +218,10 @@ impl ManagementPolicy {
     /// password policy is for them.
     #[must_use]
     pub fn password_policy(&self) -> PasswordPolicy {
-        PasswordPolicy::from_rules(self.id, &self.name, self.password_rules.iter().map(Rule::from))
+        PasswordPolicy {
+            rules: self.password_rules.clone(),
+            ..PasswordPolicy::from_rules(self.id, &self.name, [])
+        }
     }
 }
 

@@ -1,133 +1,174 @@
-//! The password rules that a management policy carries, in the form that the API, trees and nodes of the first release
-//! know. They stand for a password policy ([`super::ManagementPolicy::password_policy`]).
+//! How the password rules of a management policy are written, for `#[serde(with = "password_rules")]`.
+//!
+//! A rule that fits the short form is written in it: stored logs have that form, and nodes and API clients of 0.5.0 know no other.
+//! Any other rule is written as in a password policy, and needs feature level 12.
 
-use crate::directory::DomainPasswordRules;
+use super::password_policy::PolicyRule;
 use passquorum_rules::context::AttributeName;
-use passquorum_rules::rule::{self, MAX_PASSWORD_LEN, Rule};
-use serde::{Deserialize, Serialize};
+use passquorum_rules::rule::{
+    BreachedRule, CommonRule, ComplexityRule, DictionaryRule, LengthRule, PropertiesRule, RepetitionRule,
+    Rule, SequenceRule, SymmetryRule,
+};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
 use std::collections::BTreeSet;
 
-pub use passquorum_rules::rule::{
-    BreachedRule, CommonRule, ComplexityRule, LengthRule, RepetitionRule, SequenceRule, SymmetryRule,
-};
-
-/// One rule with its settings. A new kind of rule goes into [`Rule`] only, unless a preset needs it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PasswordRule {
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) enum ShortRule {
     Length(LengthRule),
     Complexity(ComplexityRule),
     Repetition(RepetitionRule),
     Sequence(SequenceRule),
     Symmetry(SymmetryRule),
-    Dictionary(LegacyDictionaryRule),
-    Properties(LegacyPropertiesRule),
+    Dictionary { words: BTreeSet<String>, anywhere: bool },
+    Properties { properties: BTreeSet<UserProperty>, shortest: u32 },
     Breached(BreachedRule),
     Common(CommonRule),
 }
 
-/// Words that are refused, ignoring case.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct LegacyDictionaryRule {
-    /// Each of 3 to 50 characters.
-    pub words: BTreeSet<String>,
-    /// Refuse a password that contains one anywhere, and not only one that equals one.
-    pub anywhere: bool,
-}
-
-impl LegacyDictionaryRule {
-    /// The most words in one rule. Longer lists are word lists.
-    pub const MAX_WORDS: usize = 5000;
-}
-
-/// Account details that the user's password must not contain.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct LegacyPropertiesRule {
-    pub properties: BTreeSet<UserProperty>,
-    /// Parts with fewer characters than this are ignored.
-    pub shortest: u32,
-}
-
-/// A detail of the user's account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum UserProperty {
-    /// sAMAccountName.
+pub(crate) enum UserProperty {
     AccountName,
-    /// displayName.
     DisplayName,
-    /// userPrincipalName, without its domain.
     PrincipalName,
-    /// email, without its domain.
     Mail,
 }
 
-impl UserProperty {
-    /// In the order of [`AttributeName::name_attributes`].
-    pub const ALL: [Self; 4] = [Self::AccountName, Self::DisplayName, Self::PrincipalName, Self::Mail];
+fn property_attributes() -> impl Iterator<Item = (UserProperty, AttributeName)> {
+    use UserProperty::{AccountName, DisplayName, Mail, PrincipalName};
+    [AccountName, DisplayName, PrincipalName, Mail].into_iter().zip(AttributeName::name_attributes())
 }
 
-impl From<&PasswordRule> for Rule {
-    fn from(rule: &PasswordRule) -> Self {
-        match rule {
-            PasswordRule::Length(rule) => Self::Length(*rule),
-            PasswordRule::Complexity(rule) => Self::Complexity(*rule),
-            PasswordRule::Repetition(rule) => Self::Repetition(*rule),
-            PasswordRule::Sequence(rule) => Self::Sequence(*rule),
-            PasswordRule::Symmetry(rule) => Self::Symmetry(*rule),
-            PasswordRule::Breached(rule) => Self::Breached(*rule),
-            PasswordRule::Common(rule) => Self::Common(*rule),
-            PasswordRule::Dictionary(LegacyDictionaryRule { words, anywhere }) => {
-                Self::Dictionary(rule::DictionaryRule {
-                    words: words.iter().map(String::as_str).collect(),
-                    anywhere: *anywhere,
-                    ..rule::DictionaryRule::default()
-                })
+impl From<ShortRule> for PolicyRule {
+    fn from(short: ShortRule) -> Self {
+        Self::from(match short {
+            ShortRule::Length(rule) => Rule::Length(rule),
+            ShortRule::Complexity(rule) => Rule::Complexity(rule),
+            ShortRule::Repetition(rule) => Rule::Repetition(rule),
+            ShortRule::Sequence(rule) => Rule::Sequence(rule),
+            ShortRule::Symmetry(rule) => Rule::Symmetry(rule),
+            ShortRule::Breached(rule) => Rule::Breached(rule),
+            ShortRule::Common(rule) => Rule::Common(rule),
+            ShortRule::Dictionary { words: typed, anywhere } => {
+                let words = typed.iter().map(String::as_str).collect();
+                let rule = DictionaryRule { words, anywhere, ..DictionaryRule::default() };
+                let typed_words = (!rule.words.iter().eq(&typed)).then_some(typed);
+                return Self { typed_words, ..Rule::Dictionary(rule).into() };
             }
-            PasswordRule::Properties(LegacyPropertiesRule { properties, shortest }) => {
-                let pairs = UserProperty::ALL.iter().zip(AttributeName::name_attributes());
-                let selected = pairs.filter(|(property, _)| properties.contains(property));
-                Self::Properties(rule::PropertiesRule {
-                    attributes: selected.map(|(_, attribute)| attribute).collect(),
-                    min_len: *shortest,
+            ShortRule::Properties { properties, shortest } => {
+                let selected = property_attributes().filter(|(property, _)| properties.contains(property));
+                let attributes = selected.map(|(_, attribute)| attribute).collect();
+                Rule::Properties(PropertiesRule {
+                    attributes,
+                    min_len: shortest,
                     reversed: false,
                     substitutions: false,
                 })
             }
-        }
+        })
     }
 }
 
-/// The rules from which a node of the first release draws the page for a new password. It expects the stricter length
-/// and complexity of the policy and the domain first, and gets no words.
-#[must_use]
-pub fn legacy_page_rules(
-    policy_rules: &[PasswordRule],
-    domain: Option<&DomainPasswordRules>,
-) -> Vec<PasswordRule> {
-    let mut length =
-        LengthRule { min: domain.map_or(1, |domain| domain.min_length.max(1)), max: MAX_PASSWORD_LEN };
-    let mut complexity = domain.filter(|domain| domain.complexity).map(|_| ComplexityRule::DOMAIN_DEFAULT);
-    let mut others = Vec::new();
-    for rule in policy_rules {
-        match rule {
-            PasswordRule::Length(rule) => {
-                length = LengthRule { min: length.min.max(rule.min), max: length.max.min(rule.max) };
+impl PolicyRule {
+    /// None if that form would lose anything.
+    pub(crate) fn to_short(&self) -> Option<ShortRule> {
+        let short = match &self.rule {
+            Rule::Length(rule) => ShortRule::Length(*rule),
+            Rule::Complexity(rule) => ShortRule::Complexity(*rule),
+            Rule::Repetition(rule) => ShortRule::Repetition(*rule),
+            Rule::Sequence(rule) => ShortRule::Sequence(*rule),
+            Rule::Symmetry(rule) => ShortRule::Symmetry(*rule),
+            Rule::Breached(rule) => ShortRule::Breached(*rule),
+            Rule::Common(rule) => ShortRule::Common(*rule),
+            Rule::Dictionary(rule) => ShortRule::Dictionary {
+                words: self
+                    .typed_words
+                    .clone()
+                    .unwrap_or_else(|| rule.words.iter().map(str::to_owned).collect()),
+                anywhere: rule.anywhere,
+            },
+            Rule::Properties(rule) => {
+                let selected =
+                    property_attributes().filter(|(_, attribute)| rule.attributes.contains(attribute));
+                ShortRule::Properties {
+                    properties: selected.map(|(property, _)| property).collect(),
+                    shortest: rule.min_len,
+                }
             }
-            PasswordRule::Complexity(rule) => {
-                let merged = complexity.get_or_insert(*rule);
-                merged.min_kinds = merged.min_kinds.max(rule.min_kinds);
-                merged.forbid_names |= rule.forbid_names;
-            }
-            PasswordRule::Dictionary(rule) => {
-                let without_words = LegacyDictionaryRule { words: BTreeSet::new(), anywhere: rule.anywhere };
-                others.push(PasswordRule::Dictionary(without_words));
-            }
-            other => others.push(other.clone()),
-        }
+            _ => return None,
+        };
+        (Self::from(short.clone()) == *self).then_some(short)
     }
-    let merged =
-        std::iter::once(PasswordRule::Length(length)).chain(complexity.map(PasswordRule::Complexity));
-    merged.chain(others).collect()
+}
+
+pub fn serialize<S: Serializer>(rules: &[PolicyRule], serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    #[serde(untagged)]
+    enum Written<'r> {
+        Short(ShortRule),
+        Full(&'r PolicyRule),
+    }
+    serializer
+        .collect_seq(rules.iter().map(|rule| rule.to_short().map_or(Written::Full(rule), Written::Short)))
+}
+
+pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<PolicyRule>, D::Error> {
+    Ok(Vec::<EitherForm>::deserialize(deserializer)?.into_iter().map(|rule| rule.0).collect())
+}
+
+struct EitherForm(PolicyRule);
+
+impl<'de> Deserialize<'de> for EitherForm {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if !deserializer.is_human_readable() {
+            return ShortRule::deserialize(deserializer).map(|short| Self(short.into()));
+        }
+        let rule = match Value::deserialize(deserializer)? {
+            full if full.get("rule").is_some() => PolicyRule::deserialize(full),
+            short => ShortRule::deserialize(short).map(PolicyRule::from),
+        };
+        rule.map(Self).map_err(D::Error::custom)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use passquorum_rules::corpus::Corpus;
+    use serde_json::json;
+
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    struct Rules(#[serde(with = "super")] Vec<PolicyRule>);
+
+    #[test]
+    fn the_short_form_is_written_as_it_was_read() {
+        let written = json!([
+            { "Length": { "min": 8, "max": 64 } },
+            { "Dictionary": { "words": ["", "Summer", "a\nb", "summer", "İstanbul"], "anywhere": true } },
+            { "Dictionary": { "words": ["summer"], "anywhere": false } },
+            { "Properties": { "properties": ["account-name", "mail"], "shortest": 3 } },
+            { "Properties": { "properties": [], "shortest": 0 } },
+            { "Common": {} },
+        ]);
+        let rules = Rules::deserialize(&written).unwrap();
+        assert_eq!(json!(rules), written);
+        let bytes = bincode::serde::encode_to_vec(&rules, bincode::config::standard()).unwrap();
+        assert_eq!(
+            bincode::serde::decode_from_slice(&bytes, bincode::config::standard()).unwrap(),
+            (rules, bytes.len())
+        );
+    }
+
+    #[test]
+    fn every_rule_is_read_as_it_was_written() {
+        let rules =
+            Corpus::load().unwrap().groups.into_iter().flat_map(|group| group.rules).map(PolicyRule::from);
+        let with_text = |rule: PolicyRule| [PolicyRule { text: "Ours".into(), ..rule.clone() }, rule];
+        let rules = Rules(rules.flat_map(with_text).collect());
+        assert!(rules.0.iter().filter(|rule| rule.to_short().is_some()).count() > 5);
+        assert_eq!(Rules::deserialize(json!(rules)).unwrap(), rules);
+    }
 }

@@ -3,9 +3,9 @@
 use super::ManagementPolicy;
 use super::helpdesk::{CallerVerification, HelpdeskTask};
 use super::methods::{ListedMethod, MethodList};
-use super::password_rules::{CommonRule, LengthRule, PasswordRule};
 use super::recommended::built_in_factors;
 use super::workflow::{PrivilegedRequirement, ProofRequirement};
+use passquorum_rules::rule::{CommonRule, LengthRule, Rule};
 use std::fmt;
 use std::str::FromStr;
 
@@ -61,7 +61,7 @@ impl PolicyPreset {
             questions_until: None,
         });
         policy.password_rules =
-            vec![PasswordRule::Length(LengthRule { min, max: 128 }), PasswordRule::Common(CommonRule {})];
+            vec![Rule::Length(LengthRule { min, max: 128 }).into(), Rule::Common(CommonRule {}).into()];
         policy.safeguards.require_notification = self == Self::Strict;
         let helpdesk = &mut policy.helpdesk;
         helpdesk.tasks = [

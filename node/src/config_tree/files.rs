@@ -8,7 +8,8 @@ use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::policy::methods::MethodList;
-use passquorum_domain::policy::password_rules::PasswordRule;
+use passquorum_domain::policy::password_policy::PolicyRule;
+use passquorum_domain::policy::password_rules;
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Identifier;
@@ -130,5 +131,6 @@ pub(super) struct PolicyFile {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct PasswordFile {
-    pub(super) rules: Vec<PasswordRule>,
+    #[serde(with = "password_rules")]
+    pub(super) rules: Vec<PolicyRule>,
 }

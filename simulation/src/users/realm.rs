@@ -11,7 +11,6 @@ use passquorum_domain::email::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
-use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::{
@@ -22,7 +21,7 @@ use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, Workflow
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::translations::Translations;
-use passquorum_rules::rule::{HistoryRule, Rule};
+use passquorum_rules::rule::{HistoryRule, LengthRule, Rule};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, RngExt as _};
 use uuid::Uuid;
@@ -76,7 +75,7 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
             keep_mandatory_answers: false,
         },
         lockout: LockoutSettings { threshold, duration: Span::hours(2), reset_after: Span::hours(2) },
-        password_rules: vec![PasswordRule::Length(LengthRule { min: 8, max: 64 })],
+        password_rules: vec![Rule::Length(LengthRule { min: 8, max: 64 }).into()],
         notices: NoticeRecipients::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),

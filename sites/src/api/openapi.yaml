@@ -3494,9 +3494,9 @@ components:
     Translations: {type: object, maxProperties: 50, additionalProperties: {type: string}, description: 'The same text in other languages, by language tag such as de or pt-br.'}
     PasswordRule:
       type: object
+      description: 'One rule under the name of its kind, or else the fields of a PolicyRule. The realm writes the first form wherever a rule fits it.'
       additionalProperties: false
       minProperties: 1
-      maxProperties: 1
       properties:
         Length: {$ref: '#/components/schemas/LengthRule'}
         Complexity: {$ref: '#/components/schemas/ComplexityRule'}
@@ -3507,6 +3507,10 @@ components:
         Properties: {$ref: '#/components/schemas/PropertiesRule'}
         Breached: {$ref: '#/components/schemas/Nothing'}
         Common: {$ref: '#/components/schemas/Nothing'}
+        rule: {$ref: '#/components/schemas/Rule'}
+        sites_only: {type: boolean, default: false}
+        text: {type: string}
+        texts: {$ref: '#/components/schemas/Translations'}
     LengthRule:
       type: object
       additionalProperties: false

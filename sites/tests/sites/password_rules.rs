@@ -8,40 +8,46 @@ use crate::fakes::*;
 use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::policy::password_rules::{
-    BreachedRule, LegacyDictionaryRule, LegacyPropertiesRule, PasswordRule, RepetitionRule, SequenceRule,
-    SymmetryRule, UserProperty,
+use passquorum_domain::policy::password_policy::PolicyRule;
+use passquorum_rules::rule::{
+    BreachedRule, DictionaryRule, PropertiesRule, RepetitionRule, Rule, SequenceRule, SymmetryRule,
 };
 
-fn rules() -> Vec<PasswordRule> {
+fn rules() -> Vec<PolicyRule> {
     let bound = Some(2);
     vec![
-        PasswordRule::Repetition(RepetitionRule {
-            in_a_row: bound,
-            anywhere: Some(4),
-            case_sensitive: false,
-        }),
-        PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive: true }),
-        PasswordRule::Symmetry(SymmetryRule {
+        Rule::Repetition(RepetitionRule { in_a_row: bound, anywhere: Some(4), case_sensitive: false }).into(),
+        Rule::Sequence(SequenceRule { max_len: 3, case_sensitive: true }).into(),
+        Rule::Symmetry(SymmetryRule {
             refuse_whole: true,
             ends: bound,
             part: Some(5),
             case_sensitive: false,
-        }),
-        PasswordRule::Dictionary(LegacyDictionaryRule {
-            words: ["Quarterly".to_owned()].into(),
+        })
+        .into(),
+        Rule::Dictionary(DictionaryRule {
+            words: ["Quarterly"].into_iter().collect(),
             anywhere: true,
-        }),
-        PasswordRule::Properties(LegacyPropertiesRule {
-            properties: [UserProperty::AccountName, UserProperty::PrincipalName].into(),
-            shortest: 3,
-        }),
-        PasswordRule::Breached(BreachedRule {}),
+            ..DictionaryRule::default()
+        })
+        .into(),
+        Rule::Properties(PropertiesRule {
+            attributes: [
+                "sAMAccountName".to_owned().try_into().unwrap(),
+                "userPrincipalName".to_owned().try_into().unwrap(),
+            ]
+            .into(),
+            min_len: 3,
+            reversed: false,
+            substitutions: false,
+        })
+        .into(),
+        Rule::Breached(BreachedRule {}).into(),
     ]
 }
 
 /// A realm whose policy has these rules and no others.
-fn world_with(rules: Vec<PasswordRule>) -> World {
+fn world_with(rules: Vec<PolicyRule>) -> World {
     let world = World::new();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.password_rules = rules;
@@ -138,8 +144,8 @@ async fn the_rule_is_turned_on_only_where_there_is_a_list() {
     let saved = send(&mut browser, &path, &fields).await;
     assert!(location(&saved).starts_with(&path), "{}", saved.html);
     let kept = world.consensus.state().config().unwrap().policies[0].password_rules.clone();
-    let sequence = PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive: false });
-    assert_eq!(kept[2..], [sequence, PasswordRule::Breached(BreachedRule {})]);
+    let sequence = Rule::Sequence(SequenceRule { max_len: 3, case_sensitive: false }).into();
+    assert_eq!(kept[2..], [sequence, Rule::Breached(BreachedRule {}).into()]);
     // Once the rule is saved, a missing list does not block other edits.
     *world.breaches.0.lock().unwrap() = None;
     let mut fields = fields_of(&browser.get(&path).await);

@@ -30,7 +30,6 @@ mod leavers_form;
 mod locale;
 mod markdown;
 mod origin;
-mod password_form;
 mod permission;
 mod policy_form;
 #[path = "../../../tests/fuzz/replay.rs"]

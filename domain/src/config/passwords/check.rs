@@ -7,7 +7,7 @@ use crate::config::{
     ConfigObjectKind, ConfigValidator, DirectoryEndpoint, LimitUnit, RealmConfig, ValidationError,
 };
 use crate::policy::password_policy::{PasswordPolicy, PolicyRule};
-use crate::policy::password_rules::LegacyDictionaryRule;
+use crate::policy::password_rules::ShortRule;
 use crate::types::translations::Translations;
 use passquorum_rules::rule::{AgeRule, MAX_PASSWORD_LEN, RequiredRule, Rule};
 use passquorum_rules::words::{WordList, WordLists};
@@ -17,6 +17,8 @@ use std::ops::RangeInclusive;
 
 /// The longest age: ten years.
 const MAX_AGE_DAYS: u32 = 3650;
+/// The most words in one rule. Longer lists are word lists.
+const MAX_RULE_WORDS: usize = 5000;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
@@ -60,6 +62,8 @@ pub enum PasswordConfigError {
     MirrorContainer,
     #[error("write the text that these translate")]
     OnlyTranslations,
+    #[error("only a password policy can have a rule on age; add one on the page Passwords")]
+    AgeNeedsPasswordPolicy,
 }
 
 impl ConfigValidator {
@@ -152,18 +156,59 @@ impl ConfigValidator {
         }
         self.check_list_len(&format!("{path}.rules"), policy.rules.len());
         let mut has_age = false;
-        for (index, PolicyRule { rule, text, texts, .. }) in policy.rules.iter().enumerate() {
+        for (index, rule) in policy.rules.iter().enumerate() {
             let path = format!("{path}.rules[{index}]");
-            self.check_password_rule(&format!("{path}.rule"), rule, lists);
-            if matches!(rule, Rule::Age(_)) && std::mem::replace(&mut has_age, true) {
+            self.check_password_rule(&format!("{path}.rule"), &rule.rule, lists);
+            if matches!(rule.rule, Rule::Age(_)) && std::mem::replace(&mut has_age, true) {
                 self.add_password_error(format!("{path}.rule"), PasswordConfigError::RepeatedAge);
             }
-            if !text.is_empty() || !texts.is_empty() {
-                self.check_custom_text(&path, text, texts);
-            }
+            self.check_rule_text(&path, rule);
         }
         if let Some(message) = &policy.message {
             self.check_custom_text(&format!("{path}.message"), &message.text, &message.texts);
+        }
+    }
+
+    /// The rules of a management policy. A problem is named by its place in the form in which the rule is written.
+    pub(in crate::config) fn check_own_rules(&mut self, path: &str, rules: &[PolicyRule], lists: &WordLists) {
+        for (index, rule) in rules.iter().enumerate() {
+            let path = format!("{path}[{index}]");
+            match rule.to_short() {
+                Some(ShortRule::Dictionary { words, .. }) => {
+                    if words.is_empty() || words.len() > MAX_RULE_WORDS {
+                        self.add_error(format!("{path}.words"), ValidationError::Words);
+                    }
+                    for (index, word) in words.iter().enumerate() {
+                        self.check_text(&format!("{path}.words[{index}]"), word, 3..=50);
+                    }
+                }
+                Some(ShortRule::Properties { properties, shortest }) => {
+                    if properties.is_empty() {
+                        self.add_error(format!("{path}.properties"), ValidationError::NoProperty);
+                    }
+                    if !(1..=50).contains(&shortest) {
+                        self.add_error(format!("{path}.shortest"), range_error(1, 50, LimitUnit::Characters));
+                    }
+                }
+                Some(_) => self.check_password_rule(&path, &rule.rule, lists),
+                // Passwords expire by the scopes of password policies alone.
+                None if matches!(rule.rule, Rule::Age(_)) => {
+                    self.add_password_error(
+                        format!("{path}.rule"),
+                        PasswordConfigError::AgeNeedsPasswordPolicy,
+                    );
+                }
+                None => {
+                    self.check_password_rule(&format!("{path}.rule"), &rule.rule, lists);
+                    self.check_rule_text(&path, rule);
+                }
+            }
+        }
+    }
+
+    fn check_rule_text(&mut self, path: &str, PolicyRule { text, texts, .. }: &PolicyRule) {
+        if !text.is_empty() || !texts.is_empty() {
+            self.check_custom_text(path, text, texts);
         }
     }
 
@@ -225,7 +270,7 @@ impl ConfigValidator {
             Rule::Dictionary(rule) => {
                 if rule.words.is_empty() && rule.lists.is_empty() {
                     self.add_password_error(format!("{path}.words"), PasswordConfigError::NoWords);
-                } else if rule.words.iter().nth(LegacyDictionaryRule::MAX_WORDS).is_some() {
+                } else if rule.words.iter().nth(MAX_RULE_WORDS).is_some() {
                     self.add_password_error(format!("{path}.words"), PasswordConfigError::TooManyWords);
                 }
                 self.check_words(&format!("{path}.words"), &rule.words);

@@ -27,7 +27,7 @@ impl RealmState {
 
     fn needs_password_records(&self) -> bool {
         self.domain_history_since.is_some()
-            || self.config.as_ref().is_none_or(|config| config.general.passwords.needs_records())
+            || self.config.as_ref().is_none_or(|config| config.needs_password_records())
     }
 
     /// The domains whose controllers have rules of this realm.

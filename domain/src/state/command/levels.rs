@@ -2,6 +2,7 @@
 
 use super::Action;
 use crate::authentication::credential::CredentialChange;
+use crate::config::ConfigChange;
 use crate::state::audit::AuditEvent;
 use crate::state::daily_task::TaskStep;
 use crate::state::token::ApiScope;
@@ -37,7 +38,7 @@ impl Action {
             Self::ReviewRecoveryCodes(_) | Self::Record { event: AuditEvent::UnlockRefused, .. } => FeatureLevel::TWELFTH,
             Self::Backup(change) if change.needs_twelfth_level() => FeatureLevel::TWELFTH,
             Self::EditConfig { change, .. } if change.0.has_sealed_webhook_path() => FeatureLevel::TWELFTH,
-            Self::EditConfig { change, .. } if change.0.has_vouching() => FeatureLevel::TWELFTH,
+            Self::EditConfig { change, .. } if change.0.has_twelfth_level_policy() => FeatureLevel::TWELFTH,
             Self::DailyTask { step: TaskStep::AcceptLosses, .. } => FeatureLevel::TWELFTH,
             Self::SealWebhookPath(_) | Self::Contact(_) | Self::CheckDirectory(..) => FeatureLevel::TWELFTH,
             Self::Drill(_) | Self::Sequence(_) => FeatureLevel::TWELFTH,
@@ -45,5 +46,21 @@ impl Action {
             Self::ChangeCredential { change: CredentialChange::Add(credential), .. } if !credential.implies_factor() => FeatureLevel::TWELFTH,
             _ => FeatureLevel::FLOOR,
         }
+    }
+}
+
+impl ConfigChange {
+    /// Whether a policy has vouching, or a password rule that does not fit the short form.
+    fn has_twelfth_level_policy(&self) -> bool {
+        let policies = match self {
+            Self::PutPolicy(policy) => std::slice::from_ref(&**policy),
+            Self::Replace(config) => &config.policies,
+            _ => return false,
+        };
+        policies.iter().any(|policy| {
+            policy.safeguards.vouching
+                || !policy.safeguards.deputies.is_empty()
+                || policy.password_rules.iter().any(|rule| rule.to_short().is_none())
+        })
     }
 }

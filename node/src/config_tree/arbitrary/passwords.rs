@@ -5,10 +5,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::password_policy::*;
-use passquorum_domain::policy::password_rules::{
-    BreachedRule, ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule,
-    RepetitionRule, SequenceRule, SymmetryRule, UserProperty,
-};
+use passquorum_domain::policy::password_rules;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::language::Language;
@@ -30,7 +27,13 @@ pub(super) fn with_password_policy(config: BoxedStrategy<RealmConfig>) -> impl S
     (config, proptest::option::of(sample).boxed()).prop_map(move |(mut config, sample)| {
         let Some((rules, mode, name, ous, has_texts)) = sample else { return config };
         let texts = || [(Language::german(), name.as_str())].into();
-        let with_texts = |rule| PolicyRule { rule, sites_only: true, text: name.clone(), texts: texts() };
+        let with_texts = |rule| PolicyRule {
+            rule,
+            sites_only: true,
+            text: name.clone(),
+            texts: texts(),
+            typed_words: None,
+        };
         let policy = PasswordPolicy {
             id: PolicyId(uuid::Uuid::from_u128(0x9a55)),
             name: name.clone(),
@@ -86,30 +89,16 @@ pub(super) fn with_systems(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
     })
 }
 
-pub(super) fn rule() -> impl Strategy<Value = PasswordRule> {
+/// A rule of a management policy.
+pub(super) fn rule() -> impl Strategy<Value = PolicyRule> {
+    let rules = Corpus::load().unwrap().groups.into_iter().flat_map(|group| group.rules);
+    let needs_no_list = |rule: &Rule| !matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty());
+    let typed = |(words, anywhere)| {
+        let short = json!([{ "Dictionary": { "words": words, "anywhere": anywhere } }]);
+        password_rules::deserialize(short).unwrap().remove(0)
+    };
     prop_oneof![
-        (1_u32..100, 100_u32..=256).prop_map(|(min, max)| PasswordRule::Length(LengthRule { min, max })),
-        (1_u8..=4, any::<bool>()).prop_map(|(min_kinds, forbid_names)| {
-            PasswordRule::Complexity(ComplexityRule { min_kinds, forbid_names })
-        }),
-        (1_u32..9, proptest::option::of(1_u32..9), any::<bool>()).prop_map(|(max, other, case_sensitive)| {
-            PasswordRule::Repetition(RepetitionRule { in_a_row: Some(max), anywhere: other, case_sensitive })
-        }),
-        (2_u32..9, any::<bool>()).prop_map(|(max_len, case_sensitive)| {
-            PasswordRule::Sequence(SequenceRule { max_len, case_sensitive })
-        }),
-        (proptest::option::of(1_u32..9), proptest::option::of(1_u32..9)).prop_map(|(ends, part)| {
-            PasswordRule::Symmetry(SymmetryRule { refuse_whole: true, ends, part, case_sensitive: false })
-        }),
-        (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>()).prop_map(|(words, anywhere)| {
-            PasswordRule::Dictionary(LegacyDictionaryRule { words, anywhere })
-        }),
-        (btree_set(prop::sample::select(UserProperty::ALL.to_vec()), 1..4), 1_u32..9).prop_map(
-            |(properties, min_len)| PasswordRule::Properties(LegacyPropertiesRule {
-                properties,
-                shortest: min_len
-            })
-        ),
-        Just(PasswordRule::Breached(BreachedRule {})),
+        4 => prop::sample::select(rules.filter(needs_no_list).map(PolicyRule::from).collect::<Vec<_>>()),
+        1 => (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>()).prop_map(typed),
     ]
 }

@@ -89,12 +89,13 @@ fn patch_policy(config: &RealmConfig, patch: Value) -> Result<RealmConfig, Strin
 }
 
 fn rules(config: &RealmConfig) -> Value {
-    json!(config.policies[0].password_rules)
+    json!(config.policies[0])["password_rules"].take()
 }
 
 fn realm_with_rules(rules: Value) -> RealmConfig {
     let mut config = parts::realm(1);
-    config.policies[0].password_rules = serde_json::from_value(rules).unwrap();
+    config.policies[0].password_rules =
+        passquorum_domain::policy::password_rules::deserialize(rules).unwrap();
     config
 }
 

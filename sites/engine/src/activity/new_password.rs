@@ -13,13 +13,9 @@ use crate::visitor::step_form::{Paragraph, RuleText, StepButton, StepField, Step
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::RulesSource;
-use passquorum_domain::policy::password_policy::PasswordPolicy;
-use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_rules::requirement::PasswordRequirement;
-use passquorum_rules::rule::{DictionaryRule, Rule};
 
 pub(crate) const PASSWORD_IS_MANAGED: MessageKey = MessageKey("password-is-managed");
 
@@ -97,15 +93,7 @@ pub(super) async fn show(
     if !is_temporary {
         task_rules = task_rules.with_history_and_age(ports).await;
     }
-    if !has_password_policies(context)
-        && systems.is_empty()
-        && !is_unreadable
-        && !task_rules.has_further_rules()
-    {
-        let basic = legacy_page_rules(&context.policy()?.password_rules, rules.domain_rules());
-        return Ok(build_form(ask_current, &basic, &forbidden_names(context, &basic, rules), texts));
-    }
-    let mut lines = task_rules.lines(shows_names(context), texts);
+    let mut lines = task_rules.lines(context.config().general.personal_data == PersonalData::Shown, texts);
     let has_more = rules.domain_rules().is_none() || is_unreadable;
     lines.extend(has_more.then(|| RuleText { text: texts.text("rule-more"), check: None }));
     let mut form = form_with_rules(ask_current, lines, texts);
@@ -115,52 +103,11 @@ pub(super) async fn show(
     Ok(form)
 }
 
-fn shows_names(context: &RunContext<'_>) -> bool {
-    context.config().general.personal_data == PersonalData::Shown
-}
-
-/// The user's names that the `basic` rules forbid, if the page may show them.
-fn forbidden_names(context: &RunContext<'_>, basic: &[PasswordRule], rules: &UserRules) -> Vec<String> {
-    let requirements = basic.iter().flat_map(|rule| Rule::from(rule).requirements());
-    let owner = shows_names(context).then(|| rules.owner());
-    let names = requirements.filter_map(|requirement| match requirement.to_standalone(owner)? {
-        PasswordRequirement::NoWords(names) => {
-            Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>())
-        }
-        _ => None,
-    });
-    names.flatten().collect()
-}
-
 /// A preview of the page.
 pub(super) fn preview(ask_current: bool, context: &PreviewContext<'_>) -> StepForm {
-    let rules = legacy_page_rules(&context.policy.password_rules, None);
-    build_form(ask_current, &rules, &[], context.texts)
-}
-
-/// The page for the rules of a management policy, and the names that the password must not contain.
-fn build_form(ask_current: bool, rules: &[PasswordRule], names: &[String], texts: &Texts) -> StepForm {
-    let policy = PasswordPolicy {
-        rules: rules.iter().map(|rule| Rule::from(rule).into()).collect(),
-        ..PasswordPolicy::empty()
-    };
-    let words = names.iter().map(String::as_str).collect();
-    let no_names =
-        PasswordRequirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
-    let for_browser = |requirement: &PasswordRequirement| match requirement {
-        PasswordRequirement::NoNames | PasswordRequirement::NoProperties(_) => {
-            (!names.is_empty()).then(|| no_names.clone())
-        }
-        other => other.to_standalone(None),
-    };
-    let lines = rule_texts::render_rules(
-        &policy,
-        policy.effective_requirements(None).into_iter(),
-        for_browser,
-        audience(ask_current),
-        texts,
-    );
-    form_with_rules(ask_current, lines, texts)
+    let policy = context.policy.password_policy();
+    let lines = rule_texts::render_rules(&policy, None, None, audience(ask_current), context.texts);
+    form_with_rules(ask_current, lines, context.texts)
 }
 
 fn form_with_rules(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> StepForm {

@@ -7,13 +7,14 @@ use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::MethodList;
-use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, PasswordRule};
+use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Factor, Workflow};
 use passquorum_domain::ports::{Entropy, random_uuid};
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::ids::{PolicyId, QuestionId, WorkflowId};
+use passquorum_rules::rule::{ComplexityRule, LengthRule, Rule};
 
 pub fn build(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementPolicy {
     ManagementPolicy {
@@ -35,10 +36,10 @@ pub fn build(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementP
     }
 }
 
-pub fn password_rules() -> Vec<PasswordRule> {
+pub fn password_rules() -> Vec<PolicyRule> {
     vec![
-        PasswordRule::Length(LengthRule { min: 10, max: 128 }),
-        PasswordRule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }),
+        Rule::Length(LengthRule { min: 10, max: 128 }).into(),
+        Rule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }).into(),
     ]
 }
 

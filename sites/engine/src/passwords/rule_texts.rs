@@ -8,6 +8,7 @@ use passquorum_domain::directory::DomainPasswordRules;
 use passquorum_domain::policy::password_policy::{EffectiveRequirement, PasswordPolicy, PolicyRule};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Span;
+use passquorum_rules::context::AccountDetails;
 use passquorum_rules::requirement::{CharacterKind, PasswordRequirement};
 use passquorum_rules::rule::{HistoryRule, Rule};
 
@@ -63,25 +64,13 @@ impl TaskRules<'_> {
         }
     }
 
-    /// Whether the directory demands more than a length and complexity.
-    pub(crate) fn has_further_rules(&self) -> bool {
-        self.min_age.is_some() || self.domain.as_ref().is_some_and(|domain| !domain.further.is_empty())
-    }
-
     /// The lines of a page. With `shows_names` the browser gets the user's names, to check at once whether a password
     /// contains one.
     #[must_use]
     pub fn lines(&self, shows_names: bool, texts: &Texts) -> Vec<RuleText> {
         let UserRules { enforced, account, owner, .. } = self.rules;
         let owner = account.as_ref().filter(|_| shows_names).map(|_| owner);
-        let requirements = enforced.effective_requirements(self.domain.as_ref());
-        let mut lines = render_rules(
-            enforced,
-            requirements.into_iter().filter(|effective| effective.is_strictest),
-            |requirement| requirement.to_standalone(owner),
-            self.audience,
-            texts,
-        );
+        let mut lines = render_rules(enforced, self.domain.as_ref(), owner, self.audience, texts);
         let hides_rules = enforced.message.as_ref().is_some_and(|message| message.hides_rules);
         lines.extend(self.min_age.filter(|_| !hides_rules).map(|age| RuleText {
             text: texts.format(&MessageKey("rule-interval").with("span", text::describe_span(age))),
@@ -91,11 +80,11 @@ impl TaskRules<'_> {
     }
 }
 
-/// The lines for the requirements of a policy. `for_browser` returns a requirement in the form that a browser can check.
-pub fn render_rules<'p>(
+/// The lines for the requirements of a policy and a domain. With an `owner`, the browser checks that user's names too.
+pub(crate) fn render_rules(
     policy: &PasswordPolicy,
-    requirements: impl Iterator<Item = EffectiveRequirement<'p>>,
-    for_browser: impl Fn(&PasswordRequirement) -> Option<PasswordRequirement>,
+    domain: Option<&DomainPasswordRules>,
+    owner: Option<&AccountDetails>,
     audience: RulesAudience,
     texts: &Texts,
 ) -> Vec<RuleText> {
@@ -104,13 +93,14 @@ pub fn render_rules<'p>(
     let needs_current = |item: &EffectiveRequirement<'_>| {
         matches!(item.requirement, PasswordRequirement::NotSimilar(_) | PasswordRequirement::MinAge(_))
     };
+    let requirements = policy.effective_requirements(domain).into_iter().filter(|item| item.is_strictest);
     let visible = requirements.filter(|item| audience == RulesAudience::ChangingUser || !needs_current(item));
     for EffectiveRequirement { requirement, rule, .. } in
         visible.filter(|_| !message.is_some_and(|message| message.hides_rules))
     {
         let text = custom_text(rule, Some(texts.language()))
             .unwrap_or_else(|| texts.format(&describe_requirement(&requirement, audience)));
-        let check = for_browser(&requirement);
+        let check = requirement.to_standalone(owner);
         // A rule with a text of its own has one line for all its requirements.
         match lines.iter_mut().find(|line: &&mut RuleText| line.text == text) {
             Some(line) => {

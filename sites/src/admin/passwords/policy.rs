@@ -89,7 +89,9 @@ pub(super) fn edit_form(
     }));
     let mut sections: Vec<_> = sections.into_iter().map(|section| section.in_tab("Name and users")).collect();
     sections.extend(
-        rule_form::sections(&policy.rules, languages).into_iter().map(|section| section.in_tab("Rules")),
+        rule_form::sections(rule_form::RuleOwner::PasswordPolicy, &policy.rules, languages)
+            .into_iter()
+            .map(|section| section.in_tab("Rules")),
     );
     let message = policy.message.clone().unwrap_or_default();
     let mut inputs = vec![setting_inputs::custom_input(

@@ -6,35 +6,25 @@ use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::translations::TranslationLanguages;
 use crate::admin::form::{setting_inputs, translations};
 use passquorum_domain::policy::password_policy::PolicyRule;
-use passquorum_domain::policy::password_rules::{
-    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, UserProperty,
-};
 use passquorum_rules::context::AttributeName;
 use passquorum_rules::rule::{
-    AgeByLength, AgeRule, BreachedRule, CommonRule, DictionaryRule, DisallowedRule, HistoryRule,
-    KeyboardLayout, KeyboardRule, PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule,
-    SimilarityRule, SymmetryRule,
+    AgeByLength, AgeRule, BreachedRule, CommonRule, ComplexityRule, DictionaryRule, DisallowedRule,
+    HistoryRule, KeyboardLayout, KeyboardRule, LengthRule, PropertiesRule, RepetitionRule, RequiredRule,
+    Rule, SequenceRule, SimilarityRule, SymmetryRule,
 };
 use passquorum_sites_engine::settings::{Setting, password as settings, to_json_fields};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
-use std::collections::BTreeSet;
 
 pub(crate) const DEFAULT_LENGTH: LengthRule = LengthRule { min: 12, max: 128 };
 pub(crate) const DEFAULT_COMPLEXITY: ComplexityRule = ComplexityRule { min_kinds: 3, forbid_names: true };
 
-/// A rule in one of its two stored formats. That of a management policy has fewer kinds and settings.
-pub trait EditableRule: Clone {
-    /// None if the format lacks this kind of rule.
-    fn from_default(rule: Rule) -> Option<Self>;
-
-    fn to_rule(&self) -> Rule;
-
-    fn inputs(&self, prefix: &str, languages: &TranslationLanguages) -> Vec<EditInput>;
-
-    #[must_use]
-    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self;
+/// The kind of policy whose rules are edited.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum RuleOwner {
+    ManagementPolicy,
+    PasswordPolicy,
 }
 
 /// The values with which each kind of rule begins.
@@ -92,24 +82,24 @@ fn title_and_settings(rule: &Rule) -> (&'static str, &'static [Setting]) {
 }
 
 /// The place of one rule in the form.
-struct RuleSlot<R> {
+struct RuleSlot {
     /// The prefix of its inputs: the rule's name, with a number from the second of a kind on.
     prefix: String,
-    rule: R,
+    rule: PolicyRule,
     is_used: bool,
 }
 
-fn rule_slots<R: EditableRule>(rules: &[R]) -> Vec<RuleSlot<R>> {
-    let used_names: Vec<_> = rules.iter().map(|rule| rule.to_rule().name()).collect();
+fn rule_slots(rules: &[PolicyRule]) -> Vec<RuleSlot> {
+    let used_names: Vec<_> = rules.iter().map(|rule| rule.rule.name()).collect();
     // Short words usually count only as whole passwords and the company's anywhere, which takes two rules.
     let unused = default_rules()
         .into_iter()
         .filter(|kind| matches!(kind, Rule::Dictionary(_)) || !used_names.contains(&kind.name()))
-        .filter_map(R::from_default);
+        .map(PolicyRule::from);
     let mut names = Vec::new();
     let mut slots = Vec::new();
     for (index, rule) in rules.iter().cloned().chain(unused).enumerate() {
-        let name = rule.to_rule().name();
+        let name = rule.rule.name();
         names.push(name);
         let prefix = match names.iter().filter(|other| **other == name).count() {
             1 => name.to_owned(),
@@ -120,7 +110,7 @@ fn rule_slots<R: EditableRule>(rules: &[R]) -> Vec<RuleSlot<R>> {
     slots
 }
 
-pub(crate) fn prefixes(rules: &[PasswordRule]) -> Vec<String> {
+pub(crate) fn prefixes(rules: &[PolicyRule]) -> Vec<String> {
     rule_slots(rules).into_iter().map(|slot| slot.prefix).collect()
 }
 
@@ -159,25 +149,31 @@ fn section_note(rule: &Rule) -> &'static str {
     }
 }
 
-pub fn sections<R: EditableRule>(rules: &[R], languages: &TranslationLanguages) -> Vec<FormSection> {
-    let section = |RuleSlot { prefix, rule, is_used }: RuleSlot<R>| {
-        let kind = rule.to_rule();
-        let title = title_and_settings(&kind).0;
+pub fn sections(
+    owner: RuleOwner,
+    rules: &[PolicyRule],
+    languages: &TranslationLanguages,
+) -> Vec<FormSection> {
+    let section = |RuleSlot { prefix, rule, is_used }: RuleSlot| {
+        let kind = &rule.rule;
+        let title = title_and_settings(kind).0;
         let label = match kind {
             Rule::Breached(_) | Rule::Common(_) => format!("Refuse {}", title.to_lowercase()),
             _ => format!("Use the rule {title}"),
         };
         let mut inputs = vec![EditInput::checkbox(&prefix, &label, "", is_used)];
-        inputs.extend(rule.inputs(&prefix, languages));
-        let section = FormSection::new(title, section_note(&kind), inputs);
+        inputs.extend(rule_inputs(&rule, &prefix, languages));
+        let section = FormSection::new(title, section_note(kind), inputs);
         // Refusing a word is a common job, and few would look for it under this title.
         if is_used || prefix == "dictionary" { section } else { section.collapsible() }
     };
-    rule_slots(rules).into_iter().map(section).collect()
+    let is_offered =
+        |slot: &RuleSlot| owner == RuleOwner::PasswordPolicy || !matches!(slot.rule.rule, Rule::Age(_));
+    rule_slots(rules).into_iter().filter(is_offered).map(section).collect()
 }
 
 /// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
-pub fn read_rules<R: EditableRule>(fields: &mut FormReader, current: &[R]) -> Vec<(String, R)> {
+pub fn read_rules(fields: &mut FormReader, current: &[PolicyRule]) -> Vec<(String, PolicyRule)> {
     let mut rules = Vec::new();
     for RuleSlot { prefix, rule, is_used } in rule_slots(current) {
         // Words to refuse can only be meant to turn their rule on.
@@ -185,141 +181,73 @@ pub fn read_rules<R: EditableRule>(fields: &mut FormReader, current: &[R]) -> Ve
             fields.set_checked(&prefix);
         }
         if fields.is_checked(&prefix) {
-            let rule = rule.read(fields, &prefix);
+            let rule = read_rule(fields, &prefix, &rule);
             rules.push((prefix, rule));
         }
     }
     rules
 }
 
-impl EditableRule for PolicyRule {
-    fn from_default(rule: Rule) -> Option<Self> {
-        Some(rule.into())
-    }
-
-    fn to_rule(&self) -> Rule {
-        self.rule.clone()
-    }
-
-    fn inputs(&self, prefix: &str, languages: &TranslationLanguages) -> Vec<EditInput> {
-        let mut inputs = setting_inputs::inputs(
+fn rule_inputs(rule: &PolicyRule, prefix: &str, languages: &TranslationLanguages) -> Vec<EditInput> {
+    let mut inputs =
+        setting_inputs::inputs(prefix, title_and_settings(&rule.rule).1, &variant_and_fields(&rule.rule).1);
+    if let Rule::Age(age) = &rule.rule {
+        let lines: Vec<_> =
+            age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
+        let input = setting_inputs::custom_input(
             prefix,
-            title_and_settings(&self.rule).1,
-            &variant_and_fields(&self.rule).1,
+            &settings::MAX_AGE_BY_LENGTH,
+            InputControl::Lines(lines.join("\n")),
         );
-        if let Rule::Age(age) = &self.rule {
-            let lines: Vec<_> =
-                age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
-            let input = setting_inputs::custom_input(
-                prefix,
-                &settings::MAX_AGE_BY_LENGTH,
-                InputControl::Lines(lines.join("\n")),
-            );
-            inputs.push(input.append_hint(
+        inputs.push(
+            input.append_hint(
                 "One per line: 16 = 365 lets a password of 16 or more characters last 365 days.",
-            ));
-        }
-        let basic_count = inputs.len();
-        if self.rule.is_controller_enforceable() {
-            inputs.extend(setting_inputs::inputs(prefix, &[settings::SITES_ONLY], self));
-        }
-        let text = setting_inputs::custom_input(
-            prefix,
-            &settings::CUSTOM_TEXT,
-            InputControl::Line(self.text.clone()),
+            ),
         );
-        if self.text.is_empty() && self.texts.is_empty() {
-            inputs.push(text.append_hint("Once it is saved, you can translate it here."));
-        } else {
-            inputs.push(text);
-            inputs.extend(languages.line_inputs(
-                &format!("{prefix}.texts"),
-                settings::CUSTOM_TEXT.label,
-                &self.texts,
-            ));
-        }
-        if !self.sites_only && self.text.is_empty() {
-            for input in inputs.iter_mut().skip(basic_count) {
-                input.is_advanced = true;
-            }
-        }
-        inputs
     }
-
-    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self {
-        let mut rule = read_variant(fields, prefix, title_and_settings(&self.rule).1, &self.rule);
-        if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &self.rule) {
-            let words = passquorum_text::split_pasted_values(
-                fields.raw(&format!("{prefix}.words")),
-                before.words.iter(),
-            );
-            rule.words = words.iter().map(String::as_str).collect();
-        }
-        if let Rule::Age(age) = &mut rule {
-            age.by_length = fields.parse_lines_with(&format!("{prefix}.by_length"), parse_age_by_length);
-        }
-        Self {
-            rule,
-            sites_only: fields.is_checked(&format!("{prefix}.sites_only")),
-            text: fields.text(&format!("{prefix}.text")),
-            texts: translations::read(fields, &format!("{prefix}.texts")),
+    let basic_count = inputs.len();
+    if rule.rule.is_controller_enforceable() {
+        inputs.extend(setting_inputs::inputs(prefix, &[settings::SITES_ONLY], rule));
+    }
+    let text =
+        setting_inputs::custom_input(prefix, &settings::CUSTOM_TEXT, InputControl::Line(rule.text.clone()));
+    if rule.text.is_empty() && rule.texts.is_empty() {
+        inputs.push(text.append_hint("Once it is saved, you can translate it here."));
+    } else {
+        inputs.push(text);
+        inputs.extend(languages.line_inputs(
+            &format!("{prefix}.texts"),
+            settings::CUSTOM_TEXT.label,
+            &rule.texts,
+        ));
+    }
+    if !rule.sites_only && rule.text.is_empty() {
+        for input in inputs.iter_mut().skip(basic_count) {
+            input.is_advanced = true;
         }
     }
+    inputs
 }
 
-impl EditableRule for PasswordRule {
-    fn from_default(rule: Rule) -> Option<Self> {
-        Some(match rule {
-            Rule::Length(rule) => Self::Length(rule),
-            Rule::Complexity(rule) => Self::Complexity(rule),
-            Rule::Repetition(rule) => Self::Repetition(rule),
-            Rule::Sequence(rule) => Self::Sequence(rule),
-            Rule::Symmetry(rule) => Self::Symmetry(rule),
-            Rule::Breached(rule) => Self::Breached(rule),
-            Rule::Common(rule) => Self::Common(rule),
-            Rule::Dictionary(rule) => {
-                Self::Dictionary(LegacyDictionaryRule { words: BTreeSet::new(), anywhere: rule.anywhere })
-            }
-            Rule::Properties(rule) => Self::Properties(LegacyPropertiesRule {
-                properties: UserProperty::ALL.into(),
-                shortest: rule.min_len,
-            }),
-            _ => return None,
-        })
+fn read_rule(fields: &mut FormReader, prefix: &str, current: &PolicyRule) -> PolicyRule {
+    let mut rule = read_variant(fields, prefix, title_and_settings(&current.rule).1, &current.rule);
+    if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &current.rule) {
+        let words =
+            passquorum_text::split_pasted_values(fields.raw(&format!("{prefix}.words")), before.words.iter());
+        rule.words = words.iter().map(String::as_str).collect();
     }
-
-    fn to_rule(&self) -> Rule {
-        self.into()
+    if let Rule::Age(age) = &mut rule {
+        age.by_length = fields.parse_lines_with(&format!("{prefix}.by_length"), parse_age_by_length);
     }
-
-    fn inputs(&self, prefix: &str, _: &TranslationLanguages) -> Vec<EditInput> {
-        let mut inputs = setting_inputs::inputs(prefix, legacy_settings(self), &variant_and_fields(self).1);
-        if let Self::Dictionary(rule) = self {
-            let setting = settings::REFUSED_WORDS;
-            let words = EditInput::lines(format!("{prefix}.words"), setting.label, setting.hint, &rule.words);
-            inputs.insert(0, words.append_hint("One per line."));
-        }
-        inputs
-    }
-
-    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self {
-        let mut rule = read_variant(fields, prefix, legacy_settings(self), self);
-        if let Self::Dictionary(rule) = &mut rule {
-            let stored = rule.words.iter().map(String::as_str);
-            rule.words = passquorum_text::split_pasted_values(fields.raw(&format!("{prefix}.words")), stored)
-                .into_iter()
-                .collect();
-        }
-        rule
-    }
-}
-
-fn legacy_settings(rule: &PasswordRule) -> &'static [Setting] {
-    match rule {
-        PasswordRule::Dictionary(_) => settings::DICTIONARY_RULE,
-        PasswordRule::Properties(_) => settings::USER_PROPERTY_RULE,
-        _ => title_and_settings(&rule.to_rule()).1,
-    }
+    let read = PolicyRule {
+        typed_words: None,
+        rule,
+        sites_only: fields.is_checked(&format!("{prefix}.sites_only")),
+        text: fields.text(&format!("{prefix}.text")),
+        texts: translations::read(fields, &format!("{prefix}.texts")),
+    };
+    // A rule that was left alone keeps the case of its words, and so shows no change.
+    if read == (PolicyRule { typed_words: None, ..current.clone() }) { current.clone() } else { read }
 }
 
 fn parse_age_by_length(line: &str) -> Result<AgeByLength, String> {

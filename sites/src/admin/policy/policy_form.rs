@@ -16,11 +16,11 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
-use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::workflow::{Identifier, Workflow, WorkflowKind};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
+use passquorum_rules::rule::Rule;
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::settings::general::LOCKOUT_SETTINGS;
 use passquorum_sites_engine::settings::policy as settings;
@@ -43,8 +43,8 @@ pub fn new_policy(id: PolicyId, mut new_uuid: impl FnMut() -> Uuid) -> Managemen
         email: Default::default(),
         connected_systems: Vec::new(),
         password_rules: vec![
-            PasswordRule::Length(DEFAULT_LENGTH),
-            PasswordRule::Complexity(DEFAULT_COMPLEXITY),
+            Rule::Length(DEFAULT_LENGTH).into(),
+            Rule::Complexity(DEFAULT_COMPLEXITY).into(),
         ],
         workflows: Workflow::defaults(|| WorkflowId(new_uuid())),
     }
@@ -162,7 +162,8 @@ fn rule_sections(
     } else {
         "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user."
     };
-    let rules = rule_form::sections(&policy.password_rules, languages);
+    let rules =
+        rule_form::sections(rule_form::RuleOwner::ManagementPolicy, &policy.password_rules, languages);
     let mut sections = vec![FormSection::note("Password rules", &[note.to_owned()])];
     sections.extend(rules.into_iter().map(|section| section.with_advanced(|_| is_replaced)));
     sections

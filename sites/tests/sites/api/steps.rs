@@ -7,13 +7,13 @@ use crate::fakes::{FakeExtensions, World};
 use crate::notify::enable_email;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::email::NoticeRecipients;
-use passquorum_domain::policy::password_rules::{
-    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, RepetitionRule,
-    SequenceRule, SymmetryRule, UserProperty,
-};
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::translations::Translations;
+use passquorum_rules::rule::{
+    ComplexityRule, DictionaryRule, LengthRule, PropertiesRule, RepetitionRule, Rule, SequenceRule,
+    SymmetryRule,
+};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -146,24 +146,25 @@ async fn world(steps: Vec<Activity>) -> World {
     let case_sensitive = false;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.password_rules = vec![
-        PasswordRule::Length(LengthRule { min: 8, max: 64 }),
-        PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: true }),
-        PasswordRule::Repetition(RepetitionRule { in_a_row: bound, anywhere: Some(4), case_sensitive }),
-        PasswordRule::Sequence(SequenceRule { max_len: 3, case_sensitive }),
-        PasswordRule::Symmetry(SymmetryRule {
-            refuse_whole: true,
-            ends: bound,
-            part: Some(5),
-            case_sensitive,
-        }),
-        PasswordRule::Dictionary(LegacyDictionaryRule {
-            words: ["Quarterly".to_owned()].into(),
+        Rule::Length(LengthRule { min: 8, max: 64 }).into(),
+        Rule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: true }).into(),
+        Rule::Repetition(RepetitionRule { in_a_row: bound, anywhere: Some(4), case_sensitive }).into(),
+        Rule::Sequence(SequenceRule { max_len: 3, case_sensitive }).into(),
+        Rule::Symmetry(SymmetryRule { refuse_whole: true, ends: bound, part: Some(5), case_sensitive })
+            .into(),
+        Rule::Dictionary(DictionaryRule {
+            words: ["Quarterly"].into_iter().collect(),
             anywhere: true,
-        }),
-        PasswordRule::Properties(LegacyPropertiesRule {
-            properties: [UserProperty::AccountName].into(),
-            shortest: 3,
-        }),
+            ..DictionaryRule::default()
+        })
+        .into(),
+        Rule::Properties(PropertiesRule {
+            attributes: ["sAMAccountName".to_owned().try_into().unwrap()].into(),
+            min_len: 3,
+            reversed: false,
+            substitutions: false,
+        })
+        .into(),
     ];
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     world.set_steps(steps);

@@ -7,12 +7,12 @@ use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::*;
 use passquorum_domain::directory::*;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, PasswordRule};
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::ids::{QuestionId, WorkflowId};
 use passquorum_domain::types::time::Span;
+use passquorum_rules::rule::{ComplexityRule, LengthRule, Rule};
 use uuid::Uuid;
 
 pub(super) fn dn(text: &str) -> DistinguishedName {
@@ -97,8 +97,8 @@ pub(crate) fn policy() -> ManagementPolicy {
         email: Default::default(),
         connected_systems: Vec::new(),
         password_rules: vec![
-            PasswordRule::Length(LengthRule { min: 8, max: 64 }),
-            PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),
+            Rule::Length(LengthRule { min: 8, max: 64 }).into(),
+            Rule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }).into(),
         ],
         // A test adds any other workflows that it needs.
         workflows: Workflow::defaults(|| {

@@ -12,7 +12,6 @@ use passquorum_domain::config::passwords::ControllerSettings;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
-use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -147,7 +146,7 @@ async fn a_namesake_gives_no_weaker_password_rules() {
         world.directory.create_group(name.as_str());
         add_password_policy(&world, &name);
         configure(&world, |config| {
-            config.policies[0].password_rules = vec![PasswordRule::Length(LengthRule { min: 20, max: 64 })];
+            config.policies[0].password_rules = vec![Rule::Length(LengthRule { min: 20, max: 64 }).into()];
         });
         tracking::refresh(&world.ports()).await;
         if is_namesake {

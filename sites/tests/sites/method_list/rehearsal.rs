@@ -3,9 +3,9 @@
 use super::*;
 use crate::fakes::{Controller, SECOND};
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::ports::AccessRight;
 use passquorum_domain::projections::findings::{self, Effect, Finding, FindingCode, RealmVerdict, Severity};
+use passquorum_rules::rule::{LengthRule, Rule};
 use passquorum_sites_engine::self_service::rehearsal::Rehearser;
 use std::time::Duration;
 
@@ -129,7 +129,7 @@ async fn a_maximum_length_below_the_minimum_of_the_domain_lowers_the_verdict() {
     let domain_min = *world.directory.minimum_length.lock().unwrap();
     let set_max = |max| {
         edit_policy(&world, |policy| {
-            policy.password_rules = vec![PasswordRule::Length(LengthRule { min: 4, max })]
+            policy.password_rules = vec![Rule::Length(LengthRule { min: 4, max }).into()]
         })
     };
     let mut rehearser = rehearser(&world);

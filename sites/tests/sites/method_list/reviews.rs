@@ -4,9 +4,9 @@ use super::*;
 use crate::browser::register;
 use crate::plans;
 use crate::roles::borrowed;
-use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::language::Language;
+use passquorum_rules::rule::{LengthRule, Rule};
 
 /// Sends a form with these changes. An empty value clears a box.
 async fn review(world: &World, path: &str, changes: &[(&str, &str)]) -> Page {
@@ -45,7 +45,7 @@ fn rows(page: &Page) -> Vec<String> {
 async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
     let world = world(PolicyPreset::Classic);
     edit_policy(&world, |policy| {
-        policy.password_rules = vec![PasswordRule::Length(LengthRule { min: 10, max: 128 })]
+        policy.password_rules = vec![Rule::Length(LengthRule { min: 10, max: 128 }).into()]
     });
     for (name, password) in [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret")] {
         register(&world.node("n1"), name, password).await;

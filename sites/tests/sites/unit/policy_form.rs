@@ -6,12 +6,12 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskTask, HelpdeskWorkflow, TaskOrder};
-use passquorum_domain::policy::password_rules::{
-    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, RepetitionRule,
-    SequenceRule, SymmetryRule,
-};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, WorkflowId};
+use passquorum_rules::rule::{
+    ComplexityRule, DictionaryRule, LengthRule, PropertiesRule, RepetitionRule, Rule, SequenceRule,
+    SymmetryRule,
+};
 use passquorum_sites::admin::form::translations::TranslationLanguages;
 use passquorum_sites::admin::policy::methods_form::MethodsContext;
 use passquorum_sites::admin::policy::policy_form::{locate_problems, new_policy, read_policy, sections};
@@ -69,7 +69,7 @@ fn a_form_that_is_sent_back_untouched_changes_nothing() {
 fn imported_settings_outside_the_form_are_preserved() {
     let (config, mut policy) = realm();
     policy.scope.push(UserScope { denied_ous: Vec::new(), ..policy.scope[0].clone() });
-    policy.password_rules.push(PasswordRule::Length(LengthRule { min: 9, max: 99 }));
+    policy.password_rules.push(Rule::Length(LengthRule { min: 9, max: 99 }).into());
     policy.lockout.duration.0 = 1_500;
     let verification =
         CallerVerification::with_mandatory_questions(1, passquorum_domain::types::time::Span(90_500));
@@ -104,18 +104,30 @@ fn each_problem_of_the_configuration_finds_its_input() {
         ..workflow()
     }];
     policy.password_rules = vec![
-        PasswordRule::Length(LengthRule { min: 9, max: 3 }),
-        PasswordRule::Complexity(ComplexityRule { min_kinds: 9, forbid_names: false }),
-        PasswordRule::Repetition(RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false }),
-        PasswordRule::Sequence(SequenceRule { max_len: 1, case_sensitive: false }),
-        PasswordRule::Symmetry(SymmetryRule {
+        Rule::Length(LengthRule { min: 9, max: 3 }).into(),
+        Rule::Complexity(ComplexityRule { min_kinds: 9, forbid_names: false }).into(),
+        Rule::Repetition(RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false }).into(),
+        Rule::Sequence(SequenceRule { max_len: 1, case_sensitive: false }).into(),
+        Rule::Symmetry(SymmetryRule {
             refuse_whole: true,
             ends: Some(0),
             part: Some(999),
             case_sensitive: false,
-        }),
-        PasswordRule::Dictionary(LegacyDictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
-        PasswordRule::Properties(LegacyPropertiesRule { properties: [].into(), shortest: 0 }),
+        })
+        .into(),
+        Rule::Dictionary(DictionaryRule {
+            words: ["x"].into_iter().collect(),
+            anywhere: true,
+            ..DictionaryRule::default()
+        })
+        .into(),
+        Rule::Properties(PropertiesRule {
+            attributes: [].into(),
+            min_len: 0,
+            reversed: false,
+            substitutions: false,
+        })
+        .into(),
     ];
     let problems = config.with_change(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
     let names: Vec<String> =

@@ -2,11 +2,13 @@
 
 use super::fixtures::posted;
 use passquorum_domain::policy::password_policy::PolicyRule;
+use passquorum_domain::policy::password_rules;
 use passquorum_domain::types::language::Language;
 use passquorum_rules::corpus::Corpus;
 use passquorum_rules::rule::{AgeByLength, AgeRule, Rule};
 use passquorum_sites::admin::form::translations::TranslationLanguages;
-use passquorum_sites::admin::passwords::rule_form::{default_rules, read_rules, sections};
+use passquorum_sites::admin::passwords::rule_form::{RuleOwner, default_rules, read_rules, sections};
+use serde_json::json;
 
 #[test]
 fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
@@ -20,8 +22,10 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
         texts: [(Language::german(), "Lang")].into(),
         ..every[0].clone()
     };
-    for rules in [Vec::new(), every] {
-        let mut fields = posted(&sections(&rules, &TranslationLanguages::default()));
+    let typed = json!([{ "Dictionary": { "words": ["summer", "Winter"], "anywhere": false } }]);
+    for rules in [Vec::new(), every, password_rules::deserialize(typed).unwrap()] {
+        let mut fields =
+            posted(&sections(RuleOwner::PasswordPolicy, &rules, &TranslationLanguages::default()));
         let read: Vec<_> = read_rules(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
         assert_eq!(read, rules);
         assert!(fields.take_problems().is_empty());
@@ -30,6 +34,6 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
 
 #[test]
 fn rules_without_a_text_have_no_inputs_for_translations() {
-    let form = sections::<PolicyRule>(&[], &TranslationLanguages::default());
+    let form = sections(RuleOwner::PasswordPolicy, &[], &TranslationLanguages::default());
     assert!(form.iter().flat_map(|section| &section.inputs).all(|input| !input.name.contains(".texts.")));
 }

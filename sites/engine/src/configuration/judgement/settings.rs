@@ -74,7 +74,7 @@ impl Comparison<'_> {
 
     pub(super) fn compare_move(&mut self, from: &ManagementPolicy, to: &ManagementPolicy) {
         self.within(format!("users who move from the policy {} to {}", from.name, to.name), |comparison| {
-            passwords::weaker_own_rules(&from.password_rules, &to.password_rules, comparison);
+            passwords::weaker_rules(&from.password_rules, &to.password_rules, comparison);
             parts(&from.lockout, &to.lockout, comparison);
             parts(&from.notices, &to.notices, comparison);
             parts(&from.safeguards, &to.safeguards, comparison);

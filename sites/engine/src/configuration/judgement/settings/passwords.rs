@@ -7,7 +7,6 @@ use passquorum_domain::config::passwords::{ControllerSettings, PasswordSettings}
 use passquorum_domain::policy::password_policy::{
     PasswordPolicy, PasswordScope, PolicyMessage, PolicyMode, PolicyRule,
 };
-use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_rules::controller::published::FailureMode;
 use passquorum_rules::rule::*;
 use passquorum_rules::words::{WordList, WordLists};
@@ -90,6 +89,7 @@ declare! {
         sites_only: warn(turned_on, UNENFORCED);
         text: harmless;
         texts: harmless;
+        typed_words: harmless;
     }
     LengthRule {
         min: other_min_length;
@@ -183,16 +183,6 @@ declare! {
         attribute: warn(changed, OTHER_ACCOUNT);
         excluded_groups: warn(loses, FEWER_EXCLUSIONS);
     }
-}
-
-pub(super) fn weaker_own_rules<L: AsRef<[PasswordRule]>>(
-    before: &L,
-    after: &L,
-    comparison: &mut Comparison<'_>,
-) {
-    let [before, after] = [before, after]
-        .map(|rules| rules.as_ref().iter().map(|rule| Rule::from(rule).into()).collect::<Vec<_>>());
-    weaker_rules(&before, &after, comparison);
 }
 
 /// A new rule on length is compared with none at all.

@@ -81,7 +81,7 @@ declare! {
         scope: counted;
         qa: parts;
         lockout: parts;
-        password_rules: passwords::weaker_own_rules;
+        password_rules: passwords::weaker_rules;
         notices: parts;
         workflows: counted_if(rearranged), super::workflows::changed_workflows;
         helpdesk: changed_helpdesk;
