@@ -176,6 +176,17 @@ impl GeneralSettings {
         }
     }
 
+    /// Whether any setting says who has left.
+    #[must_use]
+    pub fn clears_leavers(&self) -> bool {
+        self.leaver_days.is_some() || !self.leavers.is_empty()
+    }
+
+    #[must_use]
+    pub fn leaver_scope(&self, connection: ConnectionId) -> Option<&UserScope> {
+        self.leavers.iter().find(|scope| scope.connection == connection)
+    }
+
     /// When the tasks of a kind start.
     #[must_use]
     pub fn run_times(&self, kind: TaskKind) -> RunTimes {

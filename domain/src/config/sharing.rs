@@ -82,7 +82,7 @@ impl RealmConfig {
         });
         let mirrored = self.general.mirror.as_ref().is_some_and(|mirror| mirror.connection == id);
         let administers = self.administrators.iter().any(|group| group.connection == id);
-        let has_leavers = self.general.leavers.iter().any(|scope| scope.connection == id);
+        let has_leavers = self.general.leaver_scope(id).is_some();
         let FactorSettings { issuers, staff, .. } = &*self.general.factors;
         let signs_in = uses_connection(&staff.emergency)
             || staff.kerberos.iter().any(|domain| domain.connection == id)

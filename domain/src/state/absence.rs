@@ -14,6 +14,7 @@ pub struct Absence {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum AbsenceKind {
+    /// Also an enabled account in a group or OU of leavers. Each run finds the cause anew, so it is not stored.
     Disabled,
     /// Deleted, or hidden from the service account.
     Missing,

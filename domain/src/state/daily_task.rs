@@ -39,13 +39,13 @@ pub enum DailyTask {
     PasswordExpiry(ConnectionId),
     /// Counts the users of the realm.
     Statistics,
-    /// Removes the profiles of users of a domain who have left.
+    /// [`Self::AbsentAccounts`] for only the groups and OUs of leavers in one domain. It runs only on request.
     Leavers(ConnectionId),
     /// Makes users of a domain change passwords that are too old for their password policy.
     PasswordAge(ConnectionId),
     /// Emails reports.
     Reports,
-    /// Clears the accounts that have long been disabled or missing. It covers all domains, since a key names none.
+    /// Clears the accounts of users who have left. It covers all domains, since a key names none.
     AbsentAccounts,
 }
 
@@ -92,12 +92,12 @@ impl DailyTask {
         matches!(self, Self::Registration(_) | Self::PasswordExpiry(_))
     }
 
-    /// The tasks that a configuration has.
+    /// The tasks that a configuration schedules.
     #[must_use]
     pub fn for_config(config: &RealmConfig) -> Vec<Self> {
         let mut tasks = vec![Self::Statistics];
         tasks.extend((!config.general.reports.mailed.is_empty()).then_some(Self::Reports));
-        tasks.extend(config.general.leaver_days.is_some().then_some(Self::AbsentAccounts));
+        tasks.extend(config.general.clears_leavers().then_some(Self::AbsentAccounts));
         for connection in config.user_connections().map(|connection| connection.id) {
             let serves = |predicate: fn(&ManagementPolicy) -> bool| {
                 let policies = config.policies.iter().filter(|policy| predicate(policy));
@@ -108,9 +108,6 @@ impl DailyTask {
             }
             if serves(|policy| policy.enforcement.password_expiry.is_some()) {
                 tasks.push(Self::PasswordExpiry(connection));
-            }
-            if config.general.leavers.iter().any(|scope| scope.connection == connection) {
-                tasks.push(Self::Leavers(connection));
             }
             let limits_age =
                 |policy: &PasswordPolicy| policy.age_rule().is_some_and(|age| age.max_days.is_some());

@@ -203,7 +203,7 @@ fn profiles_are_taken_away_at_the_first_time_after_a_change_and_not_before() {
     };
     edit(&mut world, ConfigChange::PutConnection(Box::new(connection)));
     edit(&mut world, ConfigChange::SetGeneral(general.clone()));
-    let task = DailyTask::Leavers(id);
+    let task = DailyTask::AbsentAccounts;
     let is_due = |world: &World| world.state.due_tasks(world.at).contains(&task);
     assert!(!is_due(&world));
     world.at = world.at.plus(Span::hours(24));

@@ -1,4 +1,4 @@
-//! The daily tasks, which the leader runs: invite and remind users, count them, email reports, expire old passwords, and remove the profiles of users who have left.
+//! The daily tasks, which the leader runs: invite and remind users, count them, email reports, expire old passwords, and clear the accounts of users who have left.
 //!
 //! The state of a run is in the log. The command that queues the emails of a run also moves its place forward. So a new leader continues
 //! where the last one stopped, and a node that only believes that it leads is refused. Each user is read again right before an email to
@@ -9,8 +9,8 @@ mod absences;
 mod accounts;
 mod invitation_text;
 mod invitations;
+mod leaver_check;
 mod leaver_list;
-mod leavers;
 mod overview;
 mod password_age;
 mod reminders;
@@ -210,8 +210,7 @@ impl DailyTasks {
             DailyTask::Registration(connection) | DailyTask::PasswordExpiry(connection) => {
                 leader_run.send_reminders(connection, &run).await
             }
-            DailyTask::Leavers(connection) => leader_run.unregister_leavers(connection).await,
-            DailyTask::AbsentAccounts => leader_run.clear_absent_accounts().await,
+            DailyTask::Leavers(_) | DailyTask::AbsentAccounts => leader_run.clear_leavers().await,
             DailyTask::PasswordAge(connection) => leader_run.expire_passwords(connection).await,
             DailyTask::Reports => leader_run.email_reports(&run).await,
         };
@@ -301,15 +300,10 @@ impl LeaderRun<'_> {
     }
 
     /// Runs to its end, however long that takes. After an interruption the next run handles and counts only the users that are left.
-    async fn unregister_leavers(&self, connection: ConnectionId) -> Result<(), AppError> {
+    async fn clear_leavers(&self) -> Result<(), AppError> {
         let is_leader = || self.tasks.is_leader_in(self.term);
-        let counts = leavers::unregister(&self.tasks.ports, connection, is_leader).await?;
-        self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
-    }
-
-    async fn clear_absent_accounts(&self) -> Result<(), AppError> {
-        let is_leader = || self.tasks.is_leader_in(self.term);
-        let counts = Box::pin(absences::clear_due_accounts(&self.tasks.ports, is_leader)).await?;
+        let domain = self.task.connection();
+        let counts = Box::pin(absences::clear_due_accounts(&self.tasks.ports, domain, is_leader)).await?;
         self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 

@@ -12,7 +12,6 @@ mod unregister;
 pub use import::{AnswerHashing, ImportedProfile, UNUSED_ANSWERS_WARNING, import};
 pub use methods_report::{MethodsReportKind, MethodsReportProgress, ReportedUser, report_methods};
 pub use migrate::{RewriteHandling, migrate};
-pub(crate) use unregister::is_exempt;
 pub use unregister::{RemovalSelection, unregister};
 
 use crate::error::AppError;

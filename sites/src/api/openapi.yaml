@@ -2245,7 +2245,7 @@ paths:
     get:
       operationId: listLeavers
       tags: [tasks]
-      summary: The missing and disabled accounts that are cleared only after a confirmation.
+      summary: The accounts of leavers that are cleared only after a confirmation.
       security: [{token: [profiles]}]
       x-body-limit: 65536
       responses:
@@ -4900,7 +4900,7 @@ components:
             properties:
               subject: {type: string}
               name: {$ref: '#/components/schemas/TextOrNone'}
-              status: {type: string, x-extensible-enum: [disabled, missing]}
+              status: {type: string, x-extensible-enum: [disabled, missing], description: '`disabled` includes the members of a group or OU of leavers who have expired or whom no policy serves.'}
               since: {$ref: '#/components/schemas/Time'}
     AskedTask:
       type: object

@@ -6,6 +6,7 @@ mod absences;
 mod credentials;
 mod email_pace;
 mod invitations;
+mod leaver_groups;
 mod password_age;
 mod report_reminders;
 
@@ -431,7 +432,7 @@ async fn only_nonexempt_leavers_lose_their_profile() {
     world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { leavers: vec![scope], ..general }));
     let has = |name: &str| world.directory.user(name).profile.is_some();
     let counted = || {
-        let run = world.consensus.state().task(DailyTask::Leavers(CONNECTION)).unwrap().run.clone().unwrap();
+        let run = world.consensus.state().task(DailyTask::AbsentAccounts).unwrap().run.clone().unwrap();
         (run.plan.number, run.counted.people, run.counted.failed)
     };
     let (tasks, _leads) = leader(&world, 1);
@@ -441,21 +442,17 @@ async fn only_nonexempt_leavers_lose_their_profile() {
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     let people = ["alice", "bob", "stays", "works", "theirs"];
-    assert!(people.map(has) == [true; 5] && counted() == (1, 0, 5));
+    assert!(people.map(has) == [true; 5] && counted() == (1, 0, 4));
 
     world.directory.find_again();
     world.directory.lose(missing.as_str());
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     assert_eq!(people.map(has), [false, true, true, true, true]);
-    assert_eq!(
-        counted(),
-        (2, 1, 3),
-        "another realm's profile, somebody whom a policy serves, and a group that is gone"
-    );
+    assert_eq!(counted(), (2, 1, 2), "somebody whom a policy serves, and a group that is gone");
     let alice = world.directory.user("alice").record.user.guid;
     let subject = world.vault.keyed_hash(KeyPurpose::Subject, &alice.0).unwrap();
-    let taken = AuditEvent::ProfilesTaken { task: ProfileTask::Unregister, people: vec![subject] };
+    let taken = AuditEvent::ProfileTaken(ProfileTask::Unregister);
     let state = world.consensus.state();
     let of_alice: Vec<_> = state.audit_of(subject).map(|record| (&record.actor, &record.event)).collect();
     assert!(of_alice.contains(&(&Actor::Realm, &taken)), "{of_alice:?}");

@@ -18,7 +18,7 @@ impl RealmState {
 
     /// The removals that wait for an administrator.
     pub fn unconfirmed_absences(&self) -> impl Iterator<Item = (KeyedHash, Absence)> {
-        let is_on = self.config().is_some_and(|config| config.general.leaver_days.is_some());
+        let is_on = self.config().is_some_and(|config| config.general.clears_leavers());
         self.absences().filter(move |(_, absence)| is_on && absence.stage == AbsenceStage::NeedsConfirmation)
     }
 

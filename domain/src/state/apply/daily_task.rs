@@ -64,6 +64,10 @@ impl RealmState {
             |task: &DailyTask| task.connection().is_none_or(|id| config.connection(id).is_some());
         // A run that was started is completed, even if its rule was turned off since.
         let running = self.tasks().filter(|(_, record)| record.active_run().is_some()).map(|(task, _)| task);
+        let requested = self
+            .tasks()
+            .filter(|(task, record)| matches!(task, DailyTask::Leavers(_)) && record.requested_at.is_some())
+            .map(|(task, _)| task);
         let scheduled =
             DailyTask::for_config(config).into_iter().filter(|task| self.is_due(*task, config, now));
         let has_periods = config.policies.iter().any(|policy| policy.safeguards.registration_days.is_some());
@@ -72,7 +76,7 @@ impl RealmState {
                 || config.general.email.is_some()
                 || (has_periods && matches!(task, DailyTask::Registration(_)))
         };
-        running.filter(has_connection).chain(scheduled).filter(can_run).collect()
+        running.chain(requested).filter(has_connection).chain(scheduled).filter(can_run).collect()
     }
 
     /// The task's next scheduled start, if any. It may be far off if the last run started while clocks ran ahead. An
@@ -104,9 +108,7 @@ impl RealmState {
         let changed_at =
             || origin.map(|origin| origin.at).or(self.realm.as_ref().map(|realm| realm.created_at));
         match task {
-            DailyTask::Leavers(_) | DailyTask::AbsentAccounts | DailyTask::PasswordAge(_) => {
-                started_at.max(changed_at())
-            }
+            DailyTask::AbsentAccounts | DailyTask::PasswordAge(_) => started_at.max(changed_at()),
             _ => started_at.or_else(changed_at),
         }
     }

@@ -276,7 +276,7 @@ proptest! {
             TASK,
             DailyTask::PasswordExpiry(HERE),
             DailyTask::Statistics,
-            DailyTask::Leavers(HERE),
+            DailyTask::AbsentAccounts,
         ]),
         days in prop::sample::subsequence(WEEK.to_vec(), 0..=7),
         (time, ahead) in prop::sample::select(vec![

@@ -12,7 +12,7 @@ pub enum TasksCommand {
     Show(OutputArgs),
     /// Run a task now instead of waiting for its time.
     Run(RunTaskArgs),
-    /// List the missing and disabled accounts whose registered methods are removed only after you confirm.
+    /// List the accounts of leavers whose registered methods are removed only after you confirm.
     Leavers {
         #[command(flatten)]
         output: OutputArgs,

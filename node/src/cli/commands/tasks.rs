@@ -105,7 +105,7 @@ async fn list_leavers(output: &OutputArgs) -> Result<(), CliError> {
     }
     let mut rows = vec![["ACCOUNT", "STATUS", "SINCE"].map(str::to_owned)];
     rows.extend(accounts.iter().map(|account| {
-        [escape_controls(account.label()), account.status.as_str().to_owned(), utc::format(account.since)]
+        [escape_controls(account.label()), account.status_label().to_owned(), utc::format(account.since)]
     }));
     print_line(&format_table(&rows))?;
     print_line("a missing account may only be hidden by a permission, a filter or the search base")?;

@@ -291,7 +291,7 @@ fn daily_task_name(task: DailyTask) -> &'static str {
         DailyTask::PasswordExpiry(_) => "reminders to change the password",
         DailyTask::Statistics => "count of users",
         DailyTask::Leavers(_) => "profiles of users who have left",
-        DailyTask::AbsentAccounts => "disabled and missing accounts",
+        DailyTask::AbsentAccounts => "accounts of users who have left",
         DailyTask::PasswordAge(_) => "passwords that are too old",
         DailyTask::Reports => "reports by mail",
     }

@@ -27,8 +27,8 @@ pub(super) fn list(state: &RealmState, now: Timestamp) -> Vec<Finding> {
 fn describe_unconfirmed(count: usize) -> Option<Finding> {
     let message = match count {
         0 => return None,
-        1 => "One missing or disabled account is due to lose its methods, once you confirm.".to_owned(),
-        _ => format!("{count} missing or disabled accounts are due to lose their methods, once you confirm."),
+        1 => "One account is due to lose its methods, once you confirm.".to_owned(),
+        _ => format!("{count} accounts are due to lose their methods, once you confirm."),
     };
     let remedy = "Check the list under Daily tasks, or run passquorum realm task leavers.";
     Some(Finding::new(FindingCode::LeaversUnconfirmed, message, remedy))

@@ -1,26 +1,26 @@
-//! Clears the accounts that have been disabled or missing for `leaver_days`.
+//! Clears the accounts of leavers: those that have been disabled or missing for `leaver_days`, and those in a group or OU of leavers.
 //!
 //! Invariant: an account is cleared only by a run that has itself found it absent, also after a confirmation.
 
 use super::BULK_STEP_DELAY;
 use super::accounts::AccountListing;
+use super::leaver_check::{LeaverCause, LeaverVerdict, check_leaver};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
-use crate::profile_tasks::is_exempt;
-use crate::user_methods::removal;
+use crate::user_methods::removal::{self, ProfileRemoval};
 use crate::users::listing::{Freshness, Job};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::absence::{Absence, AbsenceChange, AbsenceKind, AbsenceStage};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskStep};
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
+use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use std::collections::BTreeMap;
@@ -32,46 +32,68 @@ const ACCOUNTS_PER_STEP: usize = 32;
 
 type AbsenceMap = BTreeMap<KeyedHash, Absence>;
 
+struct DueAccount<'a> {
+    subject: KeyedHash,
+    absence: Absence,
+    cause: LeaverCause,
+    /// The account in each connection that shows the cause.
+    entries: &'a [UserRef],
+}
+
+/// With a `domain`, it clears only the members of that domain's groups and OUs of leavers.
 pub(super) async fn clear_due_accounts(
     ports: &Ports,
+    domain: Option<ConnectionId>,
     is_leader: impl Fn() -> bool,
 ) -> Result<TaskCount, AppError> {
     let mut counts = TaskCount::default();
     // The state is older than the listing, so a user who registers in between does not look missing.
     let state = ports.current_state().await?;
-    let Some(config) = state.config() else { return Ok(counts) };
-    let Some(days) = config.general.leaver_days else { return Ok(counts) };
-    let period = Span::days(days.into());
+    let Some(config) = state.config().filter(|config| config.general.clears_leavers()) else {
+        return Ok(counts);
+    };
+    let period = config.general.leaver_days.map(|days| Span::days(days.into()));
     let accounts = Job::start().run(AccountListing::read(ports, config, Freshness::Fresh)).await?;
-    let now = ports.now();
-    let mut absences = find_absences(&state, &accounts, period, now);
+    // The users of the other groups and OUs have left in any case.
+    for name in &accounts.unknown_leaver_objects {
+        tracing::warn!(%name, "a group or OU that marks users who have left does not exist");
+        counts.failed += 1;
+    }
+    let (mut absences, listed) = find_absences(&state, &accounts, period, ports.now());
 
     let mut due = Vec::new();
-    for (subject, absence) in absences.clone() {
-        if absence.stage == AbsenceStage::NeedsConfirmation || !absence.is_due(period, now) {
-            continue;
-        }
-        match has_left(ports, config, accounts.disabled_entries(subject)).await {
-            Ok(true) => due.push((subject, absence)),
-            Ok(false) => {
+    for account in listed {
+        let subject = account.subject;
+        match check_leaver(ports, config, account.cause, account.entries).await {
+            Ok(LeaverVerdict::Left) => due.push(account),
+            Ok(LeaverVerdict::Spared) => {
                 absences.remove(&subject);
+            }
+            Ok(LeaverVerdict::Served) => {
+                tracing::warn!(%subject, "a policy still serves a member of a group or OU of leavers; disable the account");
+                absences.remove(&subject);
+                counts.failed += 1;
             }
             Err(error) => record_failure(&mut counts, subject, &error.into()),
         }
     }
-    let ready = hold_for_confirmation(due, &mut absences, accounts.enabled.len());
+    let mut ready = hold_for_confirmation(due, &mut absences, accounts.enabled.len());
     commit_changes(ports, &Actor::Realm, &list_changes(&state, &absences)).await?;
+    if let Some(domain) = domain {
+        ready.retain(|due| accounts.leaver_entries(due.subject).iter().any(|user| user.connection == domain));
+    }
 
-    for (index, (subject, absence)) in ready.into_iter().enumerate() {
+    for (index, account) in ready.into_iter().enumerate() {
         if index % ACCOUNTS_PER_STEP == ACCOUNTS_PER_STEP - 1 {
             sleep(BULK_STEP_DELAY).await;
         }
         if !is_leader() || ports.local_config().is_none_or(|current| current.revision != config.revision) {
             return Err(AppError::new(ErrorCode::ConditionFailed));
         }
-        match clear_account(ports, config, subject, absence, accounts.disabled_entries(subject)).await {
+        let has_period = period.is_some() && !accounts.enabled.contains(&account.subject);
+        match clear_account(ports, config, &account, has_period).await {
             Ok(is_cleared) => counts.people += u64::from(is_cleared),
-            Err(error) => record_failure(&mut counts, subject, &error),
+            Err(error) => record_failure(&mut counts, account.subject, &error),
         }
     }
     Ok(counts)
@@ -82,94 +104,113 @@ fn record_failure(counts: &mut TaskCount, subject: KeyedHash, error: &AppError) 
     counts.failed += 1;
 }
 
-/// Only accounts that have something to lose get a record.
-fn find_absences(state: &RealmState, accounts: &AccountListing, period: Span, now: Timestamp) -> AbsenceMap {
-    let disabled = accounts
-        .disabled
-        .keys()
-        .copied()
-        .filter(|subject| {
-            accounts.with_profile.contains(subject) || state.has_personal_data(*subject, Removal::Leaver)
-        })
-        .map(|subject| (subject, AbsenceKind::Disabled));
-    let missing = state
-        .stored_subjects()
-        .filter(|subject| !accounts.contains(*subject))
-        .map(|subject| (subject, AbsenceKind::Missing));
-    disabled
-        .chain(missing)
-        .map(|(subject, kind)| (subject, Absence::observe(state.absence(subject), kind, period, now)))
-        .collect()
+/// The records that the listing calls for, and the accounts that it shows as due. Only those that have something to lose get a record.
+fn find_absences<'a>(
+    state: &RealmState,
+    accounts: &'a AccountListing,
+    period: Option<Span>,
+    now: Timestamp,
+) -> (AbsenceMap, Vec<DueAccount<'a>>) {
+    let has_data = |subject: KeyedHash, removal: Removal| {
+        accounts.with_profile.contains(&subject) || state.has_personal_data(subject, removal)
+    };
+    let mut absences = AbsenceMap::new();
+    let mut due = BTreeMap::new();
+    if let Some(period) = period {
+        let disabled =
+            accounts.disabled.keys().copied().filter(|subject| has_data(*subject, Removal::Leaver));
+        let disabled = disabled.map(|subject| (subject, AbsenceKind::Disabled));
+        let missing = state.stored_subjects().filter(|subject| !accounts.contains(*subject));
+        for (subject, kind) in disabled.chain(missing.map(|subject| (subject, AbsenceKind::Missing))) {
+            let absence = Absence::observe(state.absence(subject), kind, period, now);
+            absences.insert(subject, absence);
+            if absence.is_due(period, now) {
+                let entries = accounts.disabled_entries(subject);
+                due.insert(subject, DueAccount { subject, absence, cause: LeaverCause::Period, entries });
+            }
+        }
+    }
+    for (&subject, entries) in &accounts.leaver_members {
+        if due.contains_key(&subject) || !has_data(subject, Removal::Registration) {
+            continue;
+        }
+        let mut absence = Absence::observe(state.absence(subject), AbsenceKind::Disabled, Span(0), now);
+        // The days on which an account is enabled must not count towards `leaver_days`.
+        if accounts.enabled.contains(&subject) {
+            absence.since = now;
+        }
+        absences.insert(subject, absence);
+        due.insert(subject, DueAccount { subject, absence, cause: LeaverCause::Membership, entries });
+    }
+    (absences, due.into_values().collect())
 }
 
 /// Marks the accounts that an administrator has to confirm, and returns the others.
-fn hold_for_confirmation(
-    due: Vec<(KeyedHash, Absence)>,
+fn hold_for_confirmation<'a>(
+    due: Vec<DueAccount<'a>>,
     absences: &mut AbsenceMap,
     enabled_count: usize,
-) -> Vec<(KeyedHash, Absence)> {
-    let unconfirmed = due.iter().filter(|(_, absence)| {
-        absence.kind == AbsenceKind::Disabled && absence.stage == AbsenceStage::Observed
+) -> Vec<DueAccount<'a>> {
+    let unconfirmed = due.iter().filter(|account| {
+        account.absence.kind == AbsenceKind::Disabled && account.absence.stage == AbsenceStage::Observed
     });
     let is_large = unconfirmed.count() > UNCONFIRMED_LIMIT.max(enabled_count / 100);
     let mut ready = Vec::new();
-    for (subject, absence) in due {
-        if absence.stage == AbsenceStage::Observed && (is_large || absence.kind == AbsenceKind::Missing) {
-            absences.insert(subject, Absence { stage: AbsenceStage::NeedsConfirmation, ..absence });
-        } else {
-            ready.push((subject, absence));
+    for account in due {
+        let absence = account.absence;
+        match absence.stage {
+            AbsenceStage::Observed if is_large || absence.kind == AbsenceKind::Missing => {
+                absences
+                    .insert(account.subject, Absence { stage: AbsenceStage::NeedsConfirmation, ..absence });
+            }
+            AbsenceStage::NeedsConfirmation => {}
+            AbsenceStage::Observed | AbsenceStage::Confirmed => ready.push(account),
         }
     }
     ready
 }
 
-/// False if the account is enabled again, or in a group or OU to keep.
-async fn has_left(ports: &Ports, config: &RealmConfig, entries: &[UserRef]) -> Result<bool, DirectoryError> {
-    for user in entries {
-        let directory = ports.directories.open(user.connection).await?;
-        let record = directory.read_user(user).await?;
-        if !record.status.disabled {
-            return Ok(false);
-        }
-        let scope = config.general.leavers.iter().find(|scope| scope.connection == user.connection);
-        if let Some(scope) = scope
-            && is_exempt(ports, &*directory, &record, scope).await?
-        {
-            return Ok(false);
-        }
-    }
-    Ok(true)
-}
-
-/// Returns false if the user has come back during the run.
+/// Returns false if the user has come back during the run. `has_period` says whether `leaver_days` applies to the account.
 async fn clear_account(
     ports: &Ports,
     config: &RealmConfig,
-    subject: KeyedHash,
-    absence: Absence,
-    entries: &[UserRef],
+    account: &DueAccount<'_>,
+    has_period: bool,
 ) -> Result<bool, AppError> {
-    if !has_left(ports, config, entries).await? {
+    let DueAccount { subject, absence, cause, entries } = *account;
+    if check_leaver(ports, config, cause, entries).await? != LeaverVerdict::Left {
         return Ok(false);
     }
-    let note = format!("account {} since {}", absence.kind.as_str(), utc::format(absence.since));
+    let (reach, note) = match cause {
+        LeaverCause::Period => (
+            Removal::Leaver,
+            format!("account {} since {}", absence.kind.as_str(), utc::format(absence.since)),
+        ),
+        LeaverCause::Membership => (Removal::Registration, "account in a group or OU of leavers".to_owned()),
+    };
     let event = AuditEvent::ProfileTaken(ProfileTask::Unregister);
     ports.record_audit(Actor::Realm, event, Some(subject), &note).await?;
-    let mut request = PersonRemoval::new(subject, Removal::Leaver);
+    let mut request = PersonRemoval::new(subject, reach);
     request.is_deleted = absence.kind == AbsenceKind::Missing;
     removal::remove_stored(ports, &Actor::Realm, request, &note).await?;
     let permit = ChangePermit::for_staff(&Actor::Realm)?;
     for user in entries {
-        removal::remove_profile(ports, &permit, user).await?;
+        if removal::remove_profile(ports, &permit, user).await? == ProfileRemoval::Removed {
+            let event = AuditEvent::Unregistered(TicketResult::Done);
+            ports.record_audit(Actor::Realm, event, Some(subject), &note).await?;
+        }
     }
-    commit_changes(ports, &Actor::Realm, &[AbsenceChange { subject, from: Some(absence), to: None }]).await?;
+    // The period goes on for what a member still has, such as hashes of passwords.
+    let to = (cause == LeaverCause::Membership && has_period)
+        .then_some(Absence { stage: AbsenceStage::Observed, ..absence });
+    commit_changes(ports, &Actor::Realm, &[AbsenceChange { subject, from: Some(absence), to }]).await?;
     Ok(true)
 }
 
-/// While the setting is off no run notices who returns, so the dates must not count later.
+/// While the task is off no run notices who returns, so the dates must not count later.
 pub(super) async fn forget_if_off(ports: &Ports) -> Result<(), AppError> {
     let state = ports.consensus.local_state();
-    if state.config().is_some_and(|config| config.general.leaver_days.is_some()) {
+    if state.config().is_some_and(|config| config.general.clears_leavers()) {
         return Ok(());
     }
     commit_changes(ports, &Actor::Realm, &list_changes(&state, &AbsenceMap::new())).await

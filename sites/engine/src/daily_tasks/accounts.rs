@@ -2,10 +2,12 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::ports::listings::Listing;
 use crate::users;
 use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::UserRef;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRef};
+use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +17,11 @@ pub(super) struct AccountListing {
     pub(super) enabled: BTreeSet<KeyedHash>,
     /// The others, with each connection that shows them.
     pub(super) disabled: BTreeMap<KeyedHash, Vec<UserRef>>,
-    /// Those of the disabled who have a profile.
+    /// The members of the groups and OUs of leavers, with each connection in which they are.
+    pub(super) leaver_members: BTreeMap<KeyedHash, Vec<UserRef>>,
+    /// The groups and OUs of leavers whose members are unknown.
+    pub(super) unknown_leaver_objects: Vec<DistinguishedName>,
+    /// Those who have a profile that this realm can decrypt.
     pub(super) with_profile: BTreeSet<KeyedHash>,
 }
 
@@ -28,12 +34,17 @@ impl AccountListing {
         let mut listing = Self::default();
         for source in users::listing::get_all(ports, config, freshness).await? {
             let subjects = users::Subjects::new(ports, source.connection.id);
+            let scope = config.general.leaver_scope(source.connection.id);
+            let members = scope.map(|scope| listing.find_members(&source, scope)).unwrap_or_default();
             for account in &source.accounts {
                 let user = source.user(account);
                 let subject = subjects.of(account.guid)?;
+                listing.with_profile.extend(account.has_own_profile.then_some(subject));
+                if members.contains(&account.guid) {
+                    listing.leaver_members.entry(subject).or_default().push(user.clone());
+                }
                 if account.status.disabled {
                     listing.disabled.entry(subject).or_default().push(user);
-                    listing.with_profile.extend(account.has_profile.then_some(subject));
                 } else {
                     listing.enabled.insert(subject);
                 }
@@ -43,6 +54,17 @@ impl AccountListing {
         Ok(listing)
     }
 
+    fn find_members(&mut self, source: &Listing, scope: &UserScope) -> BTreeSet<ObjectGuid> {
+        let mut found = BTreeSet::new();
+        for name in scope.allowed_groups.iter().chain(&scope.allowed_ous) {
+            match source.members(name) {
+                Some(members) => found.extend(members.map(|account| account.guid)),
+                None => self.unknown_leaver_objects.push(name.clone()),
+            }
+        }
+        found
+    }
+
     pub(super) fn contains(&self, subject: KeyedHash) -> bool {
         self.enabled.contains(&subject) || self.disabled.contains_key(&subject)
     }
@@ -50,5 +72,9 @@ impl AccountListing {
     /// Empty for a missing account.
     pub(super) fn disabled_entries(&self, subject: KeyedHash) -> &[UserRef] {
         self.disabled.get(&subject).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    pub(super) fn leaver_entries(&self, subject: KeyedHash) -> &[UserRef] {
+        self.leaver_members.get(&subject).map(Vec::as_slice).unwrap_or_default()
     }
 }

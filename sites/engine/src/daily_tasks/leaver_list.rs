@@ -34,6 +34,14 @@ impl ListedLeaver {
     pub fn label(&self) -> &str {
         self.name.as_deref().unwrap_or(&self.subject)
     }
+
+    #[must_use]
+    pub fn status_label(&self) -> &'static str {
+        match self.status {
+            AbsenceKind::Disabled => "disabled, or in a group or OU of leavers",
+            AbsenceKind::Missing => "missing",
+        }
+    }
 }
 
 fn list_id(ports: &Ports, state: &RealmState) -> Result<String, AppError> {
@@ -88,7 +96,7 @@ pub async fn confirm_leavers(ports: &Ports, actor: &Actor, id: &str) -> Result<u
     if changes.is_empty() {
         return Ok(0);
     }
-    let note = format!("disabled or missing accounts confirmed as leavers: {}", changes.len());
+    let note = format!("accounts confirmed as leavers: {}", changes.len());
     ports
         .record_audit(actor.clone(), AuditEvent::ProfilesBegun(ProfileTask::Unregister), None, &note)
         .await?;

@@ -171,10 +171,9 @@ fn explain_run(task: DailyTask, run: &TaskRun) -> Option<String> {
             "Nobody was due. Users are reminded only on the days in their policy, once for each."
         }
         TaskKind::Statistics => "No users were found. Check the connections and the scopes of the policies.",
-        TaskKind::Leavers if task == DailyTask::AbsentAccounts => {
-            "No disabled or missing account was due, except any that need confirmation."
+        TaskKind::Leavers => {
+            "No user who has left had anything to remove, except any that need confirmation."
         }
-        TaskKind::Leavers => "No user who has left had anything to remove.",
         TaskKind::PasswordAge => "No password had to be expired under an enforced maximum age.",
         TaskKind::Reports => "The reports had no recipient or no mail server.",
     };
@@ -196,7 +195,11 @@ pub async fn request_run(
         let has_connection = |connection: &DomainConnection| task.connection() == Some(connection.id);
         task.name() == name && target.is_none_or(|found| found.is_some_and(has_connection))
     };
-    let tasks: Vec<DailyTask> = DailyTask::for_config(&config).into_iter().filter(is_selected).collect();
+    let mut tasks = DailyTask::for_config(&config);
+    if domain.is_some() {
+        tasks.extend(config.general.leavers.iter().map(|scope| DailyTask::Leavers(scope.connection)));
+    }
+    tasks.retain(is_selected);
     if tasks.is_empty() {
         let cause = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the maximum age in a password policy, and emailed reports under Reports";
         return Err(AppError::new(ErrorCode::NotFound).with_cause(cause));

@@ -94,6 +94,7 @@ pub(crate) struct ListedAccount {
     pub(crate) is_access_account: bool,
     /// Also one that this realm cannot open.
     pub(crate) has_profile: bool,
+    pub(crate) has_own_profile: bool,
     /// The requirements under which the user has answered questions.
     pub(crate) answers: Option<RequirementsDigest>,
     pub(crate) has_private_address: bool,

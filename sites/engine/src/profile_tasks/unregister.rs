@@ -1,5 +1,5 @@
-//! Removes the profiles, credentials and passcodes of named users, of the members of a group, of all users below an object, or of users who have
-//! left. All but these get an email if they lose a credential.
+//! Removes the profiles, credentials and passcodes of named users, of the members of a group, or of all users below an object.
+//! They get an email if they lose a credential.
 
 use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
@@ -9,23 +9,17 @@ use crate::audit::note::AuditNote;
 use crate::bulk_task;
 use crate::error::AppError;
 use crate::methods::credential_emails;
-use crate::ports::Ports;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::user_methods::removal::remove_stored;
 use crate::users;
-use crate::users::listing::{self, Freshness};
 use futures::future::try_join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, UserRecord, UserRef};
-use passquorum_domain::policy::scope::UserScope;
-use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter,
-};
+use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, UserRef};
+use passquorum_domain::ports::{Directory, DirectoryErrorKind, ListedUser, UserFilter};
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
 use serde::Deserialize;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use tokio::sync::Mutex;
 
@@ -38,14 +32,6 @@ pub enum RemovalSelection {
     Group(DistinguishedName),
     /// All users below an object.
     Below(DistinguishedName),
-    /// Users who have left, according to the configuration.
-    #[serde(skip)]
-    Leavers {
-        /// The groups and OUs of users who have left, and the exceptions.
-        scope: UserScope,
-        /// Says which users a policy still serves.
-        config: Arc<RealmConfig>,
-    },
 }
 
 impl RemovalSelection {
@@ -54,7 +40,6 @@ impl RemovalSelection {
             Self::Users(users) => AuditNote::user_list(users),
             Self::Group(group) => format!("members of {group}"),
             Self::Below(below) => format!("below {below}"),
-            Self::Leavers { .. } => "people who have left".to_owned(),
         }
     }
 }
@@ -64,9 +49,8 @@ struct SelectedUser {
     account: String,
 }
 
-struct UnregisterRun<'a> {
+struct UnregisterRun {
     config: Arc<RealmConfig>,
-    selection: &'a RemovalSelection,
     remove_unreadable: bool,
     /// The users whose email could not be queued with the removal.
     unnotified: Mutex<Vec<ObjectGuid>>,
@@ -84,10 +68,9 @@ pub async fn unregister(
     let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential and passcode from before the task.
     let config = context.ports.current_config().await?;
-    let is_daily = matches!(selection, RemovalSelection::Leavers { .. });
     let mut registered = Vec::new();
     let mut unregistered = Vec::new();
-    let selected = list_selected(&context.ports, connection, &*directory, selection, &mut listener).await?;
+    let selected = list_selected(connection, &*directory, selection, &mut listener).await?;
     let state = context.ports.consensus.local_state();
     for (user, has_profile) in selected {
         let subject = users::subject(&context.ports, &user.user)?;
@@ -96,8 +79,7 @@ pub async fn unregister(
             || state.passcode(subject, context.ports.now()).is_some()
         {
             registered.push(user);
-        // The daily task would revoke the same users every day.
-        } else if !is_daily && !context.dry_run {
+        } else if !context.dry_run {
             unregistered.push(subject);
         }
     }
@@ -112,7 +94,7 @@ pub async fn unregister(
     }
     let note = format!("domain {}: {}", connection.alias, selection.describe());
     context.begin(ProfileTask::Unregister, &note).await?;
-    let removal = UnregisterRun { config, selection, remove_unreadable, unnotified: Mutex::default() };
+    let removal = UnregisterRun { config, remove_unreadable, unnotified: Mutex::default() };
     let result = async {
         if let RemovalSelection::Users(users) = selection {
             for users in batches(users.clone()) {
@@ -121,7 +103,7 @@ pub async fn unregister(
             }
         }
         for batch in batches(registered) {
-            let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
+            let plan = |user| plan_removal(context, connection, &directory, user, &removal);
             context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
         }
         // They are not counted, but may have a session or be verified at the helpdesk.
@@ -154,7 +136,6 @@ pub async fn unregister(
 
 /// The users in the selected groups and OUs, each with whether they have a profile.
 async fn list_selected(
-    ports: &Ports,
     connection: &DomainConnection,
     directory: &dyn Directory,
     selection: &RemovalSelection,
@@ -165,24 +146,6 @@ async fn list_selected(
         RemovalSelection::Users(_) => return Ok(Vec::new()),
         RemovalSelection::Group(group) => (group, UserFilter { member_of: Some(group.clone()), ..details }),
         RemovalSelection::Below(ou) => (ou, UserFilter { base: Some(ou.clone()), ..details }),
-        RemovalSelection::Leavers { scope, config } => {
-            let listing = listing::get_configured(ports, config, connection.id, Freshness::RECENT).await?;
-            let mut found = BTreeMap::new();
-            for name in scope.allowed_groups.iter().chain(&scope.allowed_ous) {
-                // Continue with the groups and OUs that exist: their users have left in any case.
-                let Some(members) = listing.members(name) else {
-                    tracing::warn!(domain = connection.alias, %name, "a group or OU that marks users who have left does not exist");
-                    listener.progress.failed += 1;
-                    continue;
-                };
-                for account in members {
-                    let user =
-                        SelectedUser { user: listing.user(account), account: account.name().to_owned() };
-                    found.insert(account.guid, (user, account.has_profile));
-                }
-            }
-            return Ok(found.into_values().collect());
-        }
     };
     let missing = || {
         AppError::new(ErrorCode::NotFound)
@@ -210,7 +173,7 @@ async fn remove_credentials(
     context: &TaskContext,
     listed: &SelectedUser,
     name: &str,
-    removal: &UnregisterRun<'_>,
+    removal: &UnregisterRun,
 ) -> Result<bool, ProfileTaskError> {
     let subject = users::subject(&context.ports, &listed.user)?;
     let ports = &*context.ports;
@@ -221,7 +184,7 @@ async fn remove_credentials(
         return Ok(has_any);
     }
     let mut person = PersonRemoval::new(subject, Removal::Registration);
-    let mut needs_email = has_credentials && !matches!(removal.selection, RemovalSelection::Leavers { .. });
+    let mut needs_email = has_credentials;
     let has_room = state.has_room_for_task_emails(1);
     if needs_email
         && has_room
@@ -237,86 +200,12 @@ async fn remove_credentials(
     Ok(has_any)
 }
 
-async fn plan_for_listed(
-    context: &TaskContext,
-    connection: &DomainConnection,
-    directory: &Arc<dyn Directory>,
-    listed: SelectedUser,
-    removal: &UnregisterRun<'_>,
-) -> Result<ProfileAction, ProfileTaskError> {
-    if let RemovalSelection::Leavers { scope, config } = removal.selection {
-        let name = logon_name(connection, &listed.account);
-        let check_leaver = async {
-            let record = directory.read_user(&listed.user).await?;
-            let state = context.ports.consensus.local_state();
-            let (groups, ous) = (&scope.allowed_groups, &scope.allowed_ous);
-            let marks = users::objects::read_memberships(&state, &**directory, &record, groups, ous).await?;
-            if marks.member_of.is_empty() || is_exempt(&context.ports, &**directory, &record, scope).await? {
-                return Ok(Some(ProfileOutcome::Unchanged));
-            }
-            let is_served = is_served(&context.ports, config, &record).await?;
-            let reason = "a policy serves this user, and the account is active";
-            Ok(is_served
-                .then(|| ProfileOutcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, reason))))
-        };
-        match users::share_reads(check_leaver).await {
-            Ok(None) => {}
-            Ok(Some(outcome)) => return Ok(ProfileAction::Done(outcome)),
-            Err(error) => return to_user_failure(&name, error).map(ProfileAction::Done),
-        }
-    }
-    plan_removal(context, connection, directory, listed, removal).await
-}
-
-/// Whether the user has an active account in a policy's scope. Such a user has not left, and a mistake in the scope must not cost
-/// them their answers.
-async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> Result<bool, DirectoryError> {
-    if record.status.disabled || record.status.expired {
-        return Ok(false);
-    }
-    match users::find_by_ref(ports, config, &record.user).await? {
-        Some(matches) => Ok(users::find_likely_policy(config, &matches).await?.is_some()),
-        None => Ok(false),
-    }
-}
-
-/// Whether an exception of the scope applies to a user. Fails if an excepted group or OU is missing and its members are unknown.
-pub(crate) async fn is_exempt(
-    ports: &Ports,
-    directory: &dyn Directory,
-    record: &UserRecord,
-    scope: &UserScope,
-) -> Result<bool, DirectoryError> {
-    if scope.denied_groups.is_empty() && scope.denied_ous.is_empty() {
-        return Ok(false);
-    }
-    let state = ports.consensus.local_state();
-    let membership =
-        users::objects::read_memberships(&state, directory, record, &scope.denied_groups, &scope.denied_ous)
-            .await?;
-    match membership.not_found.first().filter(|_| membership.restricting().is_empty()) {
-        Some(missing) => {
-            tracing::error!(gone = %missing, "a scope excludes a group or OU that does not exist; correct the scope");
-            let reason = DirectoryErrorKind::NotFound;
-            let retry = RetrySafety::Pointless;
-            Err(DirectoryError {
-                dc: record.user.dc.clone(),
-                operation: "read scope",
-                reason,
-                ad_code: None,
-                retry,
-            })
-        }
-        None => Ok(!membership.restricting().is_empty()),
-    }
-}
-
 async fn plan_for_name(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     login: String,
-    removal: &UnregisterRun<'_>,
+    removal: &UnregisterRun,
 ) -> Result<ProfileAction, ProfileTaskError> {
     match bulk_task::find_by_name(&context.ports, &**directory, &removal.config, connection, &login).await? {
         Ok(ListedUser { user, account, .. }) => {
@@ -335,7 +224,7 @@ async fn plan_removal(
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: SelectedUser,
-    removal: &UnregisterRun<'_>,
+    removal: &UnregisterRun,
 ) -> Result<ProfileAction, ProfileTaskError> {
     let user = &listed.user;
     let name = logon_name(connection, &listed.account);

@@ -15,9 +15,9 @@ fn field_name(connection: ConnectionId) -> String {
 /// A section for each domain.
 pub fn sections(config: &RealmConfig) -> impl Iterator<Item = FormSection> + '_ {
     config.user_connections().map(|connection| {
-        let scope = config.general.leavers.iter().find(|scope| scope.connection == connection.id);
+        let scope = config.general.leaver_scope(connection.id);
         let title = format!("Users who have left {}", connection.alias);
-        let note = "Each run of the daily task removes the methods, security questions and private email address of these users. This keeps nobody out: disable their accounts too. Nothing is removed from a user whom a policy still serves, unless the account is disabled or has expired. Nested group members are included.";
+        let note = "Each run of the daily task removes the methods, security questions and private email address of these users. This keeps nobody out: disable their accounts too. Nothing is removed from a user whom a policy still serves, unless the account is disabled or has expired. Nested group members are included. If unusually many are affected, you must first confirm the removal under Daily tasks.";
         let labels = ["Members of these groups", "Users in these OUs and their sub-OUs", "Groups to keep", "OUs to keep"];
         FormSection::new(title, note, scope_form::inputs(&field_name(connection.id), connection.id, scope, labels))
     })

@@ -10,14 +10,14 @@ use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::daily_tasks::{confirm_leavers, list_leavers};
 use uuid::Uuid;
 
-fn edit_general(world: &World, edit: impl FnOnce(&mut GeneralSettings)) {
+pub(super) fn edit_general(world: &World, edit: impl FnOnce(&mut GeneralSettings)) {
     let mut general = world.consensus.state().config().unwrap().general.clone();
     edit(&mut general);
     world.consensus.configure(ConfigChange::SetGeneral(general));
 }
 
 /// Alice and Bob have an app, and accounts are cleared after 30 days.
-async fn world_with_apps() -> (World, [KeyedHash; 2]) {
+pub(super) async fn world_with_apps() -> (World, [KeyedHash; 2]) {
     let world = World::new();
     take_methods(&world, 1);
     add_app(&world, "alice").await;
@@ -28,17 +28,17 @@ async fn world_with_apps() -> (World, [KeyedHash; 2]) {
     (world, subjects)
 }
 
-async fn run_after(world: &World, days: u32) {
+pub(super) async fn run_after(world: &World, days: u32) {
     let (tasks, _leads) = leader(world, 1);
     world.clock.forward(Span::days(days));
     Box::pin(finish(world, &tasks)).await;
 }
 
-fn set_disabled(world: &World, account: &str, is_disabled: bool) {
+pub(super) fn set_disabled(world: &World, account: &str, is_disabled: bool) {
     world.directory.edit(account, |user| user.record.status.disabled = is_disabled);
 }
 
-fn have_apps(world: &World, subjects: [KeyedHash; 2]) -> [bool; 2] {
+pub(super) fn have_apps(world: &World, subjects: [KeyedHash; 2]) -> [bool; 2] {
     let state = world.consensus.state();
     subjects.map(|user| state.credentials(user).next().is_some())
 }

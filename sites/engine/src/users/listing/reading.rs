@@ -177,6 +177,7 @@ impl AccountReader<'_> {
             status: listed.status,
             is_protected: listed.is_protected,
             has_profile: false,
+            has_own_profile: false,
             answers: None,
             is_address_guarded: false,
             has_private_address: false,
@@ -196,6 +197,7 @@ pub(super) fn with_profile(
     let profile = value.and_then(|value| stored_profile::open_listed(ports, user, value));
     ListedAccount {
         has_profile: value.is_some(),
+        has_own_profile: profile.is_some(),
         answers: profile
             .as_ref()
             .filter(|profile| profile.has_questions())
