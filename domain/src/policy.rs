@@ -65,7 +65,7 @@ pub struct ManagementPolicy {
     /// Which users it invites to register, and whom it reminds of what.
     #[serde(default, with = "document::only", skip_serializing_if = "EnforcementRules::is_default")]
     pub enforcement: EnforcementRules,
-    /// Without a list each workflow has its own methods.
+    /// The stored list. Without one, the list is derived from the workflows.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub methods: Option<MethodList>,
     #[serde(default, with = "document::only", skip_serializing_if = "Safeguards::is_default")]

@@ -53,10 +53,8 @@ impl RealmConfig {
         now: Timestamp,
     ) -> Vec<Activity> {
         let local = policy.at_location(location);
-        let (Some(list), Some(mut choice)) = (&local.methods, local.method_choice()) else {
-            return workflow.activities.clone();
-        };
-        let mut offered = registrable_methods(list, &self.general.factors);
+        let (list, mut choice) = (local.method_list(), local.method_choice());
+        let mut offered = registrable_methods(&list, &self.general.factors);
         let mut supplements = Vec::new();
         if self.takes_private_address(policy) {
             offered.insert(RegistrableMethod::PrivateAddress);
@@ -75,10 +73,8 @@ impl RealmConfig {
                 |to| AuthenticationMethod::MailCode(EmailCodeAuthentication { to, ..Default::default() });
             choice.offered.extend(supplements.into_iter().map(code));
             choice.offered.truncate(AuthenticationMethods::MAX_METHODS);
-            choice.before_private_address = policy
-                .methods
-                .as_ref()
-                .map(|own| ProofRequirement { strong: own.needs.strong.max(1), ..own.needs });
+            let needs = policy.method_list().needs;
+            choice.before_private_address = Some(ProofRequirement { strong: needs.strong.max(1), ..needs });
         }
         let register = |goal| {
             let settings = RegisterMethods { offered: offered.clone(), min_count: 0, goal };
@@ -96,7 +92,7 @@ impl RealmConfig {
             }
             match activity {
                 Activity::AuthenticateWithPolicyMethods(_) => {
-                    steps.push(proof_activity(list, choice.clone(), now));
+                    steps.push(proof_activity(&list, choice.clone(), now));
                     is_check_due = may_need_more;
                 }
                 _ if !registers => steps.push(activity.clone()),
@@ -112,12 +108,11 @@ impl RealmConfig {
 
 /// Whether a code that is no method of the list can be the one that the policy adds outside.
 fn takes_supplement(policy: &ManagementPolicy) -> bool {
+    let list = policy.method_list();
     policy.safeguards.outside_private_address
         && policy.requires_more(Location::Outside)
-        && policy.methods.as_ref().is_some_and(|list| {
-            !list.offered.contains(&ListedMethod::EmailCode)
-                && list.factors().any(|factor| *factor != Factor::Passkey)
-        })
+        && !list.offered.contains(&ListedMethod::EmailCode)
+        && list.factors().any(|factor| *factor != Factor::Passkey)
 }
 
 fn proof_activity(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -> Activity {
@@ -165,7 +160,7 @@ impl ConfigValidator {
         }
         if let Some(count) = policy.safeguards.outside_methods {
             let choice = policy.at_location(Location::Outside).method_choice();
-            if count < 2 || !choice.is_some_and(|choice| choice.is_attainable()) {
+            if count < 2 || policy.has_derived_list() || !choice.is_attainable() {
                 self.add_error(format!("{path}.safeguards.outside_methods"), ValidationError::OutsideMethods);
             }
         }
@@ -173,7 +168,7 @@ impl ConfigValidator {
 
     pub(super) fn check_method_list(&mut self, path: &str, policy: &ManagementPolicy) {
         self.check_safeguards(path, policy);
-        let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
+        let Some(list) = &policy.methods else {
             for (index, workflow) in policy.workflows.iter().enumerate() {
                 if workflow.activities.iter().any(Activity::follows_policy_methods) {
                     self.add_error(
@@ -188,7 +183,7 @@ impl ConfigValidator {
         let distinct: BTreeSet<_> = list.offered.iter().map(ToString::to_string).collect();
         if distinct.len() != list.offered.len() || distinct.len() > MethodList::MAX_METHODS {
             self.add_error(offered_path.clone(), ValidationError::RepeatedMethod);
-        } else if !choice.is_attainable() {
+        } else if !policy.method_choice().is_attainable() {
             self.add_error(format!("{path}.methods.needs.methods"), ValidationError::TooFewMethods);
         }
         list.factors().for_each(|factor| self.check_factor(&offered_path, factor));

@@ -157,14 +157,13 @@ impl SafeDefaults {
         current: &RealmConfig,
     ) {
         let is_absent = |path: &str| find(written, path).is_none();
-        let own = policy.closest_methods();
+        let own = policy.method_list();
         if is_absent("methods") && (own.offers_questions() || own.offered.is_empty()) {
             // The same input on another day must not move the date.
-            let last_day =
-                current.policy(policy.id).map(ManagementPolicy::closest_methods).and_then(|list| {
-                    let in_a_month = Date::from_timestamp(self.now.plus(Span::days(GRACE_DAYS.into())));
-                    if list.offers_questions() { Some(in_a_month) } else { list.questions_until }
-                });
+            let last_day = current.policy(policy.id).map(ManagementPolicy::method_list).and_then(|list| {
+                let in_a_month = Date::from_timestamp(self.now.plus(Span::days(GRACE_DAYS.into())));
+                if list.offers_questions() { Some(in_a_month) } else { list.questions_until }
+            });
             policy.replace_questions(factors.has_passkeys(), last_day);
         }
         policy.add_safeguards(is_absent);

@@ -1,5 +1,7 @@
 //! A policy's one list of methods, which its workflows, its helpdesk and its counts of registered users follow.
 
+mod derived;
+
 use super::ManagementPolicy;
 use super::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, EmailCodeAuthentication, Factor,
@@ -133,53 +135,24 @@ impl MethodList {
 }
 
 impl ManagementPolicy {
-    /// Its list, or else the one that comes closest to its *Forgot my password*.
-    #[must_use]
-    pub fn closest_methods(&self) -> MethodList {
-        let forgot = self.workflows.iter().filter(|workflow| workflow.kind == WorkflowKind::ForgotPassword);
-        let from_workflow =
-            || forgot.flat_map(|workflow| &workflow.activities).find_map(MethodList::from_activity);
-        self.methods.clone().or_else(from_workflow).unwrap_or_default()
-    }
-
     /// Its list as a choice of methods, without the questions that users are moving away from.
     #[must_use]
-    pub fn method_choice(&self) -> Option<AuthenticationMethods> {
-        let list = self.methods.as_ref()?;
+    pub fn method_choice(&self) -> AuthenticationMethods {
+        let list = self.method_list();
         // A requirement that adds nothing still says who is privileged.
         let anybody = || PrivilegedRequirement { groups: Vec::new(), needs: ProofRequirement::default() };
         let mut privileged =
-            list.privileged.clone().or_else(|| self.safeguards.outside_private_address.then(anybody));
+            list.privileged.or_else(|| self.safeguards.outside_private_address.then(anybody));
         if let Some(privileged) = &mut privileged {
             privileged.groups.extend_from_slice(&self.safeguards.protected_groups);
         }
         let offered = list.offered.iter().map(ListedMethod::to_authentication_method).collect();
-        Some(AuthenticationMethods {
-            needs: list.needs,
-            privileged,
-            ..AuthenticationMethods::any_of(offered)
-        })
-    }
-
-    /// Sets the list. A policy's first list takes the place of the methods in its built-in workflows and its helpdesk.
-    pub fn set_methods(&mut self, list: MethodList) {
-        if self.methods.replace(list).is_none() {
-            self.workflows.iter_mut().for_each(Workflow::follow_policy_methods);
-            self.helpdesk.caller_factors.clear();
-        }
+        AuthenticationMethods { needs: list.needs, privileged, ..AuthenticationMethods::any_of(offered) }
     }
 
     /// The workflows that users can start and that do not follow its list, or not only.
     pub fn overriding_workflows(&self) -> impl Iterator<Item = &Workflow> {
-        self.workflows
-            .iter()
-            .filter(|workflow| self.methods.is_some() && workflow.enabled && workflow.has_own_methods())
-    }
-
-    /// Whether its users choose security questions when they register, as far as its list decides that.
-    #[must_use]
-    pub fn registers_questions(&self) -> bool {
-        self.methods.as_ref().is_none_or(MethodList::offers_questions)
+        self.workflows.iter().filter(|workflow| workflow.enabled && workflow.has_own_methods())
     }
 
     /// Whether its users may be asked security questions, or asked to choose some.
@@ -187,15 +160,9 @@ impl ManagementPolicy {
     pub fn uses_questions(&self) -> bool {
         let uses =
             |step: &Activity| step.question_settings().is_some() || matches!(step, Activity::EditProfile(_));
-        self.methods.as_ref().is_none_or(|list| list.offers_questions() || list.questions_until.is_some())
+        self.registers_questions()
+            || self.method_list().questions_until.is_some()
             || self.enabled_activities().any(uses)
-    }
-
-    /// The factors that verify a caller: the helpdesk's own, or else those of the list that work on the phone.
-    pub fn caller_factors(&self) -> impl Iterator<Item = &Factor> {
-        let configured = &self.helpdesk.caller_factors;
-        let listed = self.methods.iter().filter(|_| configured.is_empty()).flat_map(MethodList::factors);
-        configured.iter().chain(listed.filter(|factor| !factor.traits().needs_browser))
     }
 }
 

@@ -68,9 +68,10 @@ impl RequirementsDigest {
     #[must_use]
     pub fn for_invitations(policy: &ManagementPolicy) -> Self {
         let qa_digest = Self::from_policy(&policy.qa);
-        let Some(list) = policy.methods.as_ref().filter(|list| list.factors().next().is_some()) else {
+        let list = policy.method_list();
+        if policy.has_derived_list() || list.factors().next().is_none() {
             return qa_digest;
-        };
+        }
         let mut hasher = Sha256::new();
         list.offered.iter().for_each(|method| hasher.update(format!("{method} ")));
         hasher.update([list.needs.methods, list.needs.strong, list.needs.phishing_resistant.into()]);

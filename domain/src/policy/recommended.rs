@@ -51,14 +51,9 @@ impl ManagementPolicy {
         }
     }
 
-    #[must_use]
-    pub fn offers_two_methods(&self) -> bool {
-        self.methods.as_ref().is_some_and(|list| list.offered.len() > 1)
-    }
-
     /// Offers the built-in factors in place of security questions. Until `last_day`, answers that are enough today stay so.
     pub fn replace_questions(&mut self, has_passkeys: bool, last_day: Option<Date>) {
-        let mut list = self.closest_methods();
+        let mut list = self.method_list();
         // Until that date answers alone are enough, which would weaken a list that demands more.
         let are_enough = list.needs.missing_count(&[MethodStrength::Basic]) == 0;
         list.questions_until = last_day.filter(|_| are_enough);

@@ -19,10 +19,7 @@ impl ManagementPolicy {
             Activity::AuthenticateWithFactor(_) | Activity::AuthenticateWithPasscode(_) => true,
             Activity::AuthenticationMethods(choice) => choice_requires_factor(choice, false),
             Activity::AuthenticateWithPolicyMethods(_) => {
-                let has_fading_questions =
-                    self.methods.as_ref().is_some_and(|list| list.questions_until.is_some());
-                self.method_choice()
-                    .is_some_and(|choice| choice_requires_factor(&choice, has_fading_questions))
+                choice_requires_factor(&self.method_choice(), self.method_list().questions_until.is_some())
             }
             _ => false,
         }

@@ -101,11 +101,9 @@ impl MirrorDocument {
                 .map(|scope| domain(state.known_objects(scope.connection).present_scope(scope)))
                 .collect(),
             // Clients before 0.5.0 see only profiles, and would keep reminding users who have registered other methods.
-            requirements: policy
-                .methods
-                .as_ref()
-                .is_none_or(|list| list.offered == [ListedMethod::Questions])
-                .then(|| RequirementsDigest::from_policy(&policy.qa)),
+            requirements: (policy.has_derived_list()
+                || policy.method_list().offered == [ListedMethod::Questions])
+            .then(|| RequirementsDigest::from_policy(&policy.qa)),
         };
         let node = |instance: &Instance| ServingNode {
             id: instance.id,

@@ -153,10 +153,11 @@ impl ResetRules<'_> {
         };
         let has_enough = |facts: &ResetFacts<'_>| self.access(Location::Inside, facts).missing().is_none();
         let lacks_method = inside.missing().is_some();
-        let has_own = facts.has_factor() || (facts.has_private_address && self.policy.methods.is_some());
+        let counts_by_list = !self.policy.has_derived_list();
+        let has_own = facts.has_factor() || (facts.has_private_address && counts_by_list);
         let is_registered = !lacks_method
             && (has_own || facts.has_answers || (facts.has_private_address && inside.is_ready()));
-        let (has_other_methods, has_too_few_kinds) = if self.policy.methods.is_some() {
+        let (has_other_methods, has_too_few_kinds) = if counts_by_list {
             let needs_answers = facts.has_answers && !has_enough(&facts.without_answers());
             (is_registered && has_own && !needs_answers, false)
         } else {
@@ -174,7 +175,7 @@ impl ResetRules<'_> {
             has_other_methods,
             must_update: facts.has_outdated_answers
                 && !has_other_methods
-                && (is_registered || self.policy.methods.is_none()),
+                && (is_registered || !counts_by_list),
             needs_work_mailbox: lacks_method
                 && !self.code_addresses().is_empty()
                 && has_enough(&facts.with_work_mailbox()),
@@ -184,7 +185,7 @@ impl ResetRules<'_> {
         }
     }
 
-    /// For a policy without a list of methods: whether credentials complete its *Register*, and whether that asks for more kinds.
+    /// For a policy with a derived list: whether credentials complete its *Register*, and whether that asks for more kinds.
     fn judge_registration(&self, state: &RealmState, facts: &ResetFacts<'_>) -> (bool, bool) {
         let (mut has_credential, mut asks_for_more, mut has_too_few) = (false, false, false);
         for activity in

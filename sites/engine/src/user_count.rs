@@ -281,7 +281,7 @@ impl UserCount {
         let has_answers = user.account.answers.is_some();
         let can_reset = ability.is_registered && ability.can_reset(Location::Inside);
         let has_any =
-            rules.policy.methods.is_none() && (user.account.has_profile || ability.has_other_methods);
+            rules.policy.has_derived_list() && (user.account.has_profile || ability.has_other_methods);
         count.users += 1;
         count.registered += u64::from(ability.is_registered || has_any);
         count.can_reset += u64::from(can_reset);

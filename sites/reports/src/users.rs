@@ -176,9 +176,9 @@ fn reset_location_cell(
     user: &CensusUser,
     listed: Option<ListedMethods>,
 ) -> ReportCell {
-    let list = user.policy.and_then(|id| user_list.config.policy(id)?.methods.as_ref());
+    let policy = user.policy.and_then(|id| user_list.config.policy(id));
     // Questions that have a last day do not count, although they may still work.
-    let has_last_day = list.is_some_and(|list| list.questions_until.is_some());
+    let has_last_day = policy.is_some_and(|policy| policy.method_list().questions_until.is_some());
     ReportCell::text(match listed {
         None => "Unknown",
         Some(ListedMethods { inside: true, outside: true, .. }) => "Anywhere",

@@ -249,10 +249,10 @@ fn render_page(
     render_with_status(state.status, &template)
 }
 
-/// Activities with their own methods are folded away, except those that a policy without a list already uses.
+/// Activities with their own methods are folded away, except those that the policy already uses.
 fn is_folded(activity: &Activity, policy: &ManagementPolicy) -> bool {
     let is_used = policy.enabled_activities().any(|used| activity::key(used) == activity::key(activity));
-    (policy.methods.is_some() || !is_used)
+    !is_used
         && matches!(
             activity,
             Activity::AuthenticateWithQuestions(_)
@@ -270,7 +270,7 @@ fn list_activities(filter: impl Fn(&Activity) -> bool) -> Vec<ActivityDescriptor
 
 /// The activities that can be added, grouped by purpose.
 fn activity_palette(policy: &ManagementPolicy) -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
-    let can_be_saved = |activity: &Activity| policy.methods.is_some() || !activity.follows_policy_methods();
+    let can_be_saved = |activity: &Activity| !policy.has_derived_list() || !activity.follows_policy_methods();
     let group = |title, filter: fn(&Activity) -> bool| {
         (
             title,

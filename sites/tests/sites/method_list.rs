@@ -5,6 +5,7 @@
 mod ability;
 mod claims;
 pub(crate) mod contacts;
+mod derived_lists;
 mod drawn_users;
 pub(crate) mod first_password;
 pub(crate) mod from_home;

@@ -239,6 +239,12 @@ impl RegistrationGoal {
     pub fn is_unconditional(self) -> bool {
         matches!(self, Self::Count | Self::PassList)
     }
+
+    /// Whether users finish the step only with enough methods for the policy's list.
+    #[must_use]
+    pub fn demands_list(self) -> bool {
+        matches!(self, Self::PassList | Self::PassListAgain)
+    }
 }
 
 /// Settings of *Authenticate with the policy's methods*.

@@ -37,7 +37,7 @@ impl TaskRun {
     /// When a run that keeps no records invites the user.
     fn computed_time(&self, user: Invitee<'_>) -> Option<Timestamp> {
         // A change of the list of methods invites again.
-        let gap = if user.policy.methods.is_some() { ProfileGap::Outdated } else { user.gap };
+        let gap = if user.policy.has_derived_list() { user.gap } else { ProfileGap::Outdated };
         self.plan.rounds.get(&user.policy.id).map(|round| round.invites_at(gap, user.created))
     }
 

@@ -136,7 +136,7 @@ impl ActivityHandler for AuthenticationMethods {
 
 /// Whether the user has enough methods to pass the policy's list, without the questions that users are moving away from.
 pub(super) async fn can_pass_list(context: &RunContext<'_>) -> Result<bool, AppError> {
-    let Some(choice) = context.policy()?.method_choice() else { return Ok(true) };
+    let choice = context.policy()?.method_choice();
     Ok(!matches!(RemainingMethods::for_user(context, &choice, 0).await?, RemainingMethods::TooFew))
 }
 

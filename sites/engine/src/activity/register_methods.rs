@@ -23,8 +23,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
-    Activity, EditProfile, Factor, MethodStrength, RegisterMethods, RegisterPrivateAddress,
-    RegistrableMethod, RegistrationGoal,
+    Activity, EditProfile, Factor, MethodStrength, RegisterMethods, RegisterPrivateAddress, RegistrableMethod,
 };
 
 /// Ends the activity from a page whose main button confirms.
@@ -279,7 +278,7 @@ async fn add_first_codes(
     permit: ChangePermit,
 ) -> Result<bool, AppError> {
     let is_useful = settings.offered.contains(&RegistrableMethod::RecoveryCodes)
-        && context.policy()?.closest_methods().factors().any(|factor| *factor == Factor::RecoveryCode);
+        && context.policy()?.method_list().factors().any(|factor| *factor == Factor::RecoveryCode);
     if !is_useful || !context.is_in_browser() {
         return Ok(false);
     }
@@ -363,8 +362,7 @@ async fn finish(
 ) -> Result<StepResult, AppError> {
     Ok(if !overview.has_enough() {
         retry_with_error(MessageKey("methods-least").with("count", settings.min_count))
-    } else if overview.has_only_mailbox()
-        || (settings.goal != RegistrationGoal::Count && !can_pass_list(context).await?)
+    } else if overview.has_only_mailbox() || (settings.goal.demands_list() && !can_pass_list(context).await?)
     {
         retry_with_error(MessageKey("methods-add-more"))
     } else {

@@ -6,7 +6,6 @@ use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, PasswordRule};
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::scope::UserScope;
@@ -70,8 +69,7 @@ pub fn change_to_save(
     factors: FactorSettings,
     is_first: bool,
 ) -> ConfigChange {
-    let has_passkey =
-        policy.methods.iter().flat_map(MethodList::factors).any(|factor| *factor == Factor::Passkey);
+    let has_passkey = policy.method_list().factors().any(|factor| *factor == Factor::Passkey);
     let adds_site = has_passkey && factors != *config.general.factors;
     if !adds_site && !is_first {
         return ConfigChange::PutPolicy(Box::new(policy));

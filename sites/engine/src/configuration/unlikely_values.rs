@@ -55,7 +55,7 @@ pub(super) fn span_warnings(differences: &[ObjectDifference]) -> Vec<String> {
 fn deadlines(policy: &ManagementPolicy) -> [(&'static str, Option<Date>); 2] {
     [
         ("registration with the password", policy.safeguards.registration_until),
-        ("security questions", policy.methods.as_ref().and_then(|list| list.questions_until)),
+        ("security questions", policy.method_list().questions_until),
     ]
 }
 

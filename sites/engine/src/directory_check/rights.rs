@@ -6,7 +6,6 @@ use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod};
 use passquorum_domain::ports::DirectoryError;
@@ -80,8 +79,7 @@ fn trusted_attributes(config: &RealmConfig, policy: &ManagementPolicy) -> BTreeS
         .map(|attribute| attribute.name());
     let reads_mail = |method: &AuthenticationMethod| matches!(method, AuthenticationMethod::MailCode(code) if code.to.may_be_at_work());
     let mails_codes = policy.safeguards.send_passcodes
-        || policy.methods.iter().any(|list| list.offered.contains(&ListedMethod::EmailCode))
-        || policy.enabled_activities().any(|step| match step {
+        || policy.activities_and_list().iter().any(|step| match &**step {
             Activity::AuthenticateWithMailCode(code) => code.to.may_be_at_work(),
             Activity::AuthenticationMethods(choice) => choice.offered.iter().any(reads_mail),
             _ => false,

@@ -139,10 +139,8 @@ async fn load_status(
     {
         passcode = None;
     }
-    let answers_count = policy
-        .methods
-        .as_ref()
-        .is_none_or(|list| list.offers_questions() && (ability.is_registered || !stored.has_answers()));
+    let answers_count = policy.registers_questions()
+        && (policy.has_derived_list() || ability.is_registered || !stored.has_answers());
     let registration = match (answers_count, ability.has_other_methods) {
         (true, has_other_methods) => PersonRegistration::from_profile(policy, &stored, has_other_methods),
         (false, true) => PersonRegistration::OtherMethods,

@@ -204,10 +204,10 @@ async fn requires_passkey(
     policy: &ManagementPolicy,
     user: &UserRef,
 ) -> Result<bool, AppError> {
-    let policy_choice = policy.method_choice().map(Activity::AuthenticationMethods);
-    let steps = policy.enabled_activities().chain(&policy_choice);
-    for activity in steps.filter(|step| step.factors().any(|factor| *factor == Factor::Passkey)) {
-        let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
+    let mut steps = policy.activities_and_list();
+    steps.retain(|step| step.factors().any(|factor| *factor == Factor::Passkey));
+    for activity in steps {
+        let Activity::AuthenticationMethods(choice) = &*activity else { return Ok(true) };
         let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
         let others: Vec<_> =
             strengths.filter(|strength| *strength < MethodStrength::PhishingResistant).collect();

@@ -98,7 +98,7 @@ pub async fn import(
 }
 
 fn warn_of_unused_answers(policy: &ManagementPolicy, now: Timestamp) -> Option<String> {
-    let list = policy.methods.as_ref()?;
+    let list = policy.method_list();
     let asks_questions = list.offers_questions()
         || list.questions_until.is_some_and(|last| !last.is_past(now))
         || policy.enabled_activities().any(|step| step.question_settings().is_some());

@@ -33,7 +33,7 @@ pub(crate) fn plan_after_passcode(
 fn missing_factor_step(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Activity> {
     let takes_passcode =
         workflow.activities.iter().any(|step| matches!(step, Activity::AuthenticateWithPasscode(_)));
-    if policy.methods.is_some() || !takes_passcode || !registrable_factors(workflow).is_empty() {
+    if !policy.has_derived_list() || !takes_passcode || !registrable_factors(workflow).is_empty() {
         return None;
     }
     let offered: BTreeSet<_> = [WorkflowKind::Register, WorkflowKind::ManageProfile]

@@ -194,9 +194,9 @@ pub(crate) async fn counts_as_privileged(
 ) -> Result<bool, DirectoryError> {
     let facts = read_facts(config, matches).await?;
     let standing = facts.standing(config);
-    let list = policy.method_choice().map(Activity::AuthenticationMethods);
     let needs_more = |step: &Activity| matches!(step, Activity::AuthenticationMethods(methods) if facts.needs_more(config, standing, methods));
-    Ok(standing.may_be_privileged() || policy.enabled_activities().chain(&list).any(needs_more))
+    Ok(standing.may_be_privileged()
+        || policy.activities_and_list().iter().map(|step| &**step).any(needs_more))
 }
 
 /// The groups with a role on either site.

@@ -143,7 +143,7 @@ fn suggest_improvements(state: &RealmState, config: &RealmConfig, now: Timestamp
         add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");
     }
     for policy in &config.policies {
-        let Some(list) = &policy.methods else { continue };
+        let list = policy.method_list();
         if list.offers_questions() {
             let message = format!(
                 "The policy {} accepts security questions, which others can guess or look up.",

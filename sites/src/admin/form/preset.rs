@@ -15,7 +15,7 @@ pub(crate) fn input(selected: PolicyPreset) -> EditInput {
 
 /// A policy does not store its preset, but its methods tell the presets apart.
 pub(crate) fn closest_preset(policy: &ManagementPolicy) -> PolicyPreset {
-    let list = policy.closest_methods();
+    let list = policy.method_list();
     if list.offers_questions() && list.factors().next().is_none() {
         PolicyPreset::Classic
     } else if list.needs.methods > 1 {

@@ -54,7 +54,7 @@ pub(super) fn main_sections(
     config: &RealmConfig,
     context: &MethodsContext,
 ) -> Vec<FormSection> {
-    let mut list = policy.closest_methods();
+    let mut list = policy.method_list();
     let factors = checkboxes::factor_options(&context.factors, list.factors()).into_iter();
     let basic = [
         (
@@ -93,7 +93,7 @@ pub(super) fn main_sections(
 }
 
 pub(super) fn advanced_sections(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
-    let list = policy.closest_methods();
+    let list = policy.method_list();
     let mut requirement = setting_inputs::inputs(REQUIREMENT_PREFIX, REQUIREMENT_SETTINGS, &list.needs);
     requirement.retain(|input| input.name != METHOD_COUNT_FIELD);
     vec![
@@ -109,12 +109,12 @@ pub(super) fn advanced_sections(policy: &ManagementPolicy, config: &RealmConfig)
 
 fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     let mut note = OFFERED_METHODS.hint.to_owned();
-    if policy.methods.is_none() {
-        note.push_str(" Each workflow still has its own methods; this list shows those of Forgot my password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
-    }
     let overriding: Vec<_> = policy.overriding_workflows().map(Workflow::display_name).collect();
     if !overriding.is_empty() {
         note = format!("{note} These workflows override the list: {}.", overriding.join(", "));
+    }
+    if policy.has_derived_list() {
+        note.push_str(" Once you change the list, the built-in workflows and the helpdesk follow it.");
     }
     if !context.factors.has_passkeys() {
         note.push_str(
@@ -124,11 +124,11 @@ fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     note
 }
 
-/// Reads the methods and the first password into `next`. A policy without a list gets one only if the administrator has changed the methods.
+/// Reads the methods and the first password into `next`. A derived list is stored only if the administrator has changed it.
 pub(super) fn read_into(fields: &mut FormReader, current: &ManagementPolicy, next: &mut ManagementPolicy) {
     next.first_password =
         setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &current.first_password);
-    let current_list = current.closest_methods();
+    let current_list = current.method_list();
     let mut list = MethodList {
         offered: checkboxes::read(fields, FIELD_PREFIX, &OFFERED_METHODS, &current_list.offered),
         needs: read_requirement(fields, REQUIREMENT_PREFIX),

@@ -282,13 +282,9 @@ fn scope_input_name(path: &str, policy: &ManagementPolicy) -> Option<String> {
     let rules = &policy.enforcement;
     let except =
         |rule: &Option<ReminderRule>| rule.as_ref().map(|rule| rule.except.clone()).unwrap_or_default();
-    let privileged = policy
-        .methods
-        .iter()
-        .flat_map(|list| &list.privileged)
-        .flat_map(|privileged| privileged.groups.clone());
+    let privileged = policy.method_list().privileged.map(|privileged| privileged.groups);
     let groups = [
-        ("methods.privileged.groups", privileged.collect()),
+        ("methods.privileged.groups", privileged.unwrap_or_default()),
         ("safeguards.protected_groups", policy.safeguards.protected_groups.clone()),
         ("safeguards.deputies", policy.safeguards.deputies.clone()),
         ("helpdesk.groups", policy.helpdesk.groups.clone()),

@@ -74,7 +74,7 @@ impl PolicyRow {
         Self {
             id: policy.id,
             name: policy.name.clone(),
-            methods: policy.closest_methods().offered.iter().map(label).collect::<Vec<_>>().join(", "),
+            methods: policy.method_list().offered.iter().map(label).collect::<Vec<_>>().join(", "),
             workflow_count: policy.workflows.iter().filter(|workflow| workflow.enabled).count(),
             is_idle: idle.contains(&policy.id),
         }

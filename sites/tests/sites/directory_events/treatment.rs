@@ -102,7 +102,7 @@ async fn further_effect(
             helps.then_some("helps callers")
         }
         Reference::PrivilegedGroup => {
-            let methods = config.policies[0].method_choice().unwrap();
+            let methods = config.policies[0].method_choice();
             let requirement =
                 standing::privileged_requirement(&ports, config, &user.record.user, &methods).await;
             requirement.unwrap().map(|_| "needs more methods")

@@ -44,7 +44,7 @@ async fn an_unknown_standing_raises_requirements_only_after_a_delegated_policy()
     let world = realm();
     let mut later = ManagementPolicy { id: OTHER, name: "Rest".into(), ..config(&world).policies.remove(0) };
     PolicyPreset::Standard.apply(&mut later, true);
-    let methods = later.method_choice().unwrap();
+    let methods = later.method_choice();
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(later)));
     lose(&world, "PQ Admins");
     let user = world.directory.user("alice").record.user;

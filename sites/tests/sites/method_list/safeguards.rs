@@ -95,7 +95,7 @@ async fn the_last_page_of_the_set_up_names_only_what_is_on() {
 #[tokio::test]
 async fn answers_get_no_grace_period_where_they_were_not_enough() {
     let world = world(PolicyPreset::Classic);
-    let has_grace_period = || plan(&world).next.policies[0].closest_methods().questions_until.is_some();
+    let has_grace_period = || plan(&world).next.policies[0].method_list().questions_until.is_some();
     assert!(has_grace_period());
     edit_policy(&world, |policy| {
         let list = policy.methods.as_mut().unwrap();

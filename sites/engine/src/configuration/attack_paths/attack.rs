@@ -291,7 +291,7 @@ impl<'c> AttackScenario<'c> {
                             .filter(|_| may_register)
                             .map(|method| AttackGain::RegisteredMethod(*method)),
                     );
-                    settings.goal == RegistrationGoal::Count || self.has_enough_methods(attacker)
+                    !settings.goal.demands_list() || self.has_enough_methods(attacker)
                 }
                 Activity::ResetPassword(_) => {
                     gains.extend(
@@ -437,9 +437,7 @@ impl<'c> AttackScenario<'c> {
         let exists = |factor: &Factor| {
             self.victim_has_factor(attacker, factor) || self.has_registered(attacker, factor)
         };
-        self.policy
-            .method_choice()
-            .is_none_or(|choice| self.meets_requirement(&choice, |method| method.factor().is_none_or(exists)))
+        self.meets_requirement(&self.policy.method_choice(), |method| method.factor().is_none_or(exists))
     }
 
     fn is_privileged(&self, choice: &AuthenticationMethods) -> bool {

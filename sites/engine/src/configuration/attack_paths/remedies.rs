@@ -75,7 +75,7 @@ impl Remedy {
     }
 
     fn edit_policy(self, policy: &mut ManagementPolicy) {
-        let mut list = policy.closest_methods();
+        let mut list = policy.method_list();
         match self {
             Self::Deadline | Self::Safeguard(_) => {}
             Self::NoEmailCode => list.offered.retain(|method| *method != ListedMethod::EmailCode),
@@ -89,7 +89,7 @@ impl Remedy {
         // A list that nobody can pass would close every way, also the user's own.
         let can_pass = list.offered.len() >= usize::from(list.needs.methods)
             && list.factors().count() >= usize::from(list.needs.strong);
-        if can_pass && list != policy.closest_methods() {
+        if can_pass && list != policy.method_list() {
             policy.set_methods(list);
         }
     }

@@ -96,10 +96,10 @@ fn role_groups(config: &RealmConfig) -> Vec<(RoleScope, StaffRole)> {
 
 /// One list for each choice of methods that has a stricter requirement.
 fn privileged_groups(policy: &ManagementPolicy) -> Vec<Vec<RoleScope>> {
-    let workflow_requirements = policy.enabled_activities().filter_map(|step| match step {
+    let steps = policy.activities_and_list();
+    let requirements = steps.iter().filter_map(|step| match &**step {
         Activity::AuthenticationMethods(choice) => choice.privileged.clone(),
         _ => None,
     });
-    let policy_requirement = policy.method_choice().and_then(|choice| choice.privileged);
-    workflow_requirements.chain(policy_requirement).map(|privileged| privileged.groups).collect()
+    requirements.map(|privileged| privileged.groups).collect()
 }

@@ -284,8 +284,7 @@ impl PeopleComparison {
         for (role, names) in &self.gained_roles {
             add(names, "", &format!("would gain {}", role.describe(next)));
         }
-        let mut lists = next.policies.iter().filter_map(|policy| policy.methods.as_ref());
-        let is_migrating = lists.any(|list| list.questions_until.is_some());
+        let is_migrating = next.policies.iter().any(|policy| policy.method_list().questions_until.is_some());
         for (cause, names) in &self.lost_resets {
             let reason = match cause {
                 LossCause::Unserved => "because no policy serves them any more",

@@ -192,13 +192,13 @@ pub(super) fn copy_values(name: &str, from: &Safeguards, to: &mut Safeguards) {
 }
 
 fn replace_questions(policy: &mut ManagementPolicy, defaults: PolicyDefaults) {
-    if policy.closest_methods().offers_questions() {
+    if policy.method_list().offers_questions() {
         policy.replace_questions(defaults.has_passkeys, Some(defaults.deadline));
     }
 }
 
 fn offer_questions(policy: &mut ManagementPolicy) {
-    let mut list = policy.closest_methods();
+    let mut list = policy.method_list();
     if !list.offers_questions() {
         list.offered.push(ListedMethod::Questions);
         list.questions_until = None;

@@ -269,9 +269,7 @@ fn to_json_with_defaults(config: &RealmConfig) -> Value {
         insert(&mut root, &path, "helpdesk", &policy.helpdesk);
         insert(&mut root, &path, "safeguards", &policy.safeguards);
         insert(&mut root, &path, "first_password", &policy.first_password);
-        if let Some(methods) = &policy.methods {
-            insert(&mut root, &format!("{path}/methods"), "needs", &methods.needs);
-        }
+        insert(&mut root, &format!("{path}/methods"), "needs", &policy.method_list().needs);
     }
     root
 }
