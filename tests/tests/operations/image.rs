@@ -1,6 +1,8 @@
 //! The container image: built of the binary that the tests run, read by skopeo, unpacked by umoci, and run by runc with
 //! the image's own user and command. The container has a network of its own, with loopback only.
 
+mod tour;
+
 use crate::notices::assert_node_notices;
 use crate::package::{read_stdout, run};
 use passquorum_tests::rig::cluster::binary;
@@ -16,13 +18,26 @@ struct Bundle {
     name: String,
     /// What umoci made of the image's configuration.
     spec: Value,
+    /// The image's configuration.
+    image: Value,
+    version: String,
 }
 
 impl Bundle {
-    fn unpack(archive: &Path, reference: &str, folder: &Path) -> Self {
+    fn build(folder: &Path) -> Self {
+        let mut build = Command::new(crate::shipped("package/oci.sh"));
+        let archive =
+            read_stdout(build.arg(binary().unwrap()).arg(folder).env("PASSQUORUM_OCI_COMPRESSION", "none"));
+        let archive = archive.trim();
+        let read =
+            run(Command::new("skopeo").args(["inspect", "--config", &format!("docker-archive:{archive}")]));
+        let image: Value = serde_json::from_str(&read).unwrap();
+        let version =
+            image["config"]["Labels"]["org.opencontainers.image.version"].as_str().unwrap().to_owned();
+
         run(Command::new("tar").arg("--extract").arg("--file").arg(archive).current_dir(folder));
         run(Command::new("umoci")
-            .args(["unpack", "--image", &format!(".:{reference}"), "bundle"])
+            .args(["unpack", "--image", &format!(".:localhost/passquorum:{version}"), "bundle"])
             .current_dir(folder));
         let folder = folder.join("bundle");
         let mut spec: Value = serde_json::from_slice(&fs::read(folder.join("config.json")).unwrap()).unwrap();
@@ -39,10 +54,9 @@ impl Bundle {
             *mounts.iter_mut().find(|mount| mount["destination"] == path).unwrap() =
                 json!({ "destination": path, "type": "bind", "options": ["bind"], "source": source });
         }
-        spec["root"]["readonly"] = json!(true);
         spec["process"]["terminal"] = json!(false);
         spec["process"]["capabilities"] = json!({});
-        Self { folder, name: format!("passquorum-test-{}", std::process::id()), spec }
+        Self { folder, name: format!("passquorum-test-{}", std::process::id()), spec, image, version }
     }
 
     fn runc(&self, verb: &[&str]) -> Command {
@@ -81,21 +95,13 @@ fn ends_with(container: Child, code: i32) -> String {
 async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_sigterm() {
     let _guard = crate::TURN.lock().await;
     let folder = tempfile::tempdir().unwrap();
-    let mut build = Command::new(crate::shipped("package/oci.sh"));
-    let archive = read_stdout(
-        build.arg(binary().unwrap()).arg(folder.path()).env("PASSQUORUM_OCI_COMPRESSION", "none"),
-    );
-    let archive = archive.trim();
-    let read =
-        run(Command::new("skopeo").args(["inspect", "--config", &format!("docker-archive:{archive}")]));
-    let image: Value = serde_json::from_str(&read).unwrap();
+    let mut bundle = Bundle::build(folder.path());
+    bundle.spec["root"]["readonly"] = json!(true);
+    let Bundle { image, version, .. } = &bundle;
     assert_eq!(image["created"], "1970-01-01T00:00:00Z", "the hour of the build leaves no trace");
-    let version = image["config"]["Labels"]["org.opencontainers.image.version"].as_str().unwrap();
     let page = fs::read_to_string(crate::shipped("../docs/containers.md")).unwrap();
     assert!(page.contains(&format!("PASSQUORUM_VERSION={version} ")), "the example names another version");
 
-    let bundle =
-        Bundle::unpack(Path::new(archive), &format!("localhost/passquorum:{version}"), folder.path());
     assert_node_notices(&bundle.folder.join("rootfs/usr/share/doc/passquorum"));
     assert_eq!(bundle.spec["process"]["user"]["uid"], 65_532);
     assert!(ends_with(bundle.start(None), 1).contains("passquorum init"), "an empty volume makes no realm");

@@ -61,6 +61,22 @@ fn no_blank_line_cuts_a_table() {
     assert!(cut.is_empty(), "rows without a head: {cut:?}");
 }
 
+/// Without an address an engine publishes a port to the whole network, and the tour's passwords are public.
+#[test]
+fn every_container_command_publishes_the_tour_on_loopback_only() {
+    let mut commands = 0;
+    for Page { path, text } in pages() {
+        let text = text.replace("\\\n", " ");
+        for line in text.lines().filter(|line| line.contains(" run ") && line.contains("--listen-all")) {
+            let words = line.split([' ', '`']);
+            let ports: Vec<_> = words.filter(|word| word.contains(":8453")).collect();
+            assert_eq!(ports, ["127.0.0.1:8453:8453"], "{path}: {line}");
+            commands += 1;
+        }
+    }
+    assert_ne!(commands, 0, "no page has the command");
+}
+
 /// Only the change log may name files that no longer exist.
 #[test]
 fn every_source_file_that_a_document_names_is_there() {

@@ -18,6 +18,9 @@ pub struct DemoArgs {
     /// Take a guided tour in the browser, with sample users and a month of history. Its port is ten above the first.
     #[arg(long)]
     pub tour: bool,
+    /// For a container: open the tour's port, and no other, on all IPv4 addresses. Publish it as 127.0.0.1:8453:8453.
+    #[arg(long, requires = "tour")]
+    pub listen_all: bool,
     /// Print one line of JSON once all is ready, and nothing else.
     #[arg(long)]
     pub json: bool,

@@ -43,7 +43,8 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), CliError> {
     let fleet = NodeFleet::plan(&dir, args.nodes, args.base_port)?;
     ensure_not_running(&dir, &fleet)?;
     let fleet = Arc::new(Mutex::new(fleet));
-    let tour = if args.tour { Some(Tour::bind(&dir, Arc::clone(&fleet)).await?) } else { None };
+    let tour =
+        if args.tour { Some(Tour::bind(&dir, Arc::clone(&fleet), args.listen_all).await?) } else { None };
     if !args.json {
         eprint_line(&format!("Starting {} nodes in {} …", args.nodes, dir.display()));
     }
@@ -53,7 +54,8 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), CliError> {
     };
     let result = match started {
         Some(Ok(report)) => {
-            let result = print_line(&if args.json { report.to_json() } else { report.to_text() });
+            let result =
+                print_line(&if args.json { report.to_json() } else { report.to_text(args.listen_all) });
             signal.await;
             result
         }

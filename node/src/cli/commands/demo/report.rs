@@ -7,6 +7,9 @@ use serde::Serialize;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
+const OPEN_PORT_FOOTER: &str = "Whoever reaches its port can sign in as its administrator, so publish that port on 127.0.0.1 only.\n\
+                                Ctrl-C stops everything.";
+
 /// The output of `demo`. Programs rely on its JSON form.
 #[derive(Serialize)]
 pub(super) struct DemoReport {
@@ -65,13 +68,15 @@ impl DemoReport {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    pub(super) fn to_text(&self) -> String {
+    pub(super) fn to_text(&self, listen_all: bool) -> String {
         let dir = self.authority.ancestors().nth(3).unwrap_or(&self.authority).display();
         let footer =
             format!("Ctrl-C stops everything. To start it again with its data: passquorum demo --dir {dir}");
         if let Some(address) = &self.tour {
+            // A container's data usually ends with it, so no command would start it again.
+            let footer = if listen_all { OPEN_PORT_FOOTER.to_owned() } else { format!("{footer} --tour") };
             return format!(
-                "The tour is ready. Open this address in a browser on this computer:\n\n  {address}\n\n{footer} --tour"
+                "The tour is ready. Open this address in a browser on this computer:\n\n  {address}\n\n{footer}"
             );
         }
         let mut out = String::from("The realm is ready. Any node serves every page.\n\n");

@@ -1,6 +1,7 @@
 //! `demo --tour`: a guide and a load balancer at one `http://localhost` address, in front of the demo's nodes, with a mailbox and a wiki.
 //!
-//! Invariant: all of it runs in the process of the demo and listens on loopback only. No node has a route of the tour.
+//! Invariant: all of it runs in the process of the demo and listens on loopback only, but for the guide's port with `--listen-all`.
+//! No node has a route of the tour.
 
 mod guide;
 pub(crate) mod mailbox;
@@ -46,7 +47,11 @@ pub(super) struct Tour {
 
 impl Tour {
     /// Takes the ports, before any node starts.
-    pub(super) async fn bind(dir: &Path, fleet: Arc<Mutex<NodeFleet>>) -> Result<Self, CliError> {
+    pub(super) async fn bind(
+        dir: &Path,
+        fleet: Arc<Mutex<NodeFleet>>,
+        listen_all: bool,
+    ) -> Result<Self, CliError> {
         let (first, nodes) = {
             let fleet = fleet.lock().await;
             (fleet.first().clone(), fleet.nodes())
@@ -57,9 +62,10 @@ impl Tour {
         }
         let port =
             first.config.site_address.as_str().parse::<SocketAddr>()?.port().saturating_add(PORT_OFFSET);
-        let http_listeners = listen(port).await?;
-        let smtp_listeners = listen(smtp_port(port)).await?;
-        let wiki_listeners = listen(wiki_port(port)).await?;
+        let http_address = if listen_all { Ipv4Addr::UNSPECIFIED } else { Ipv4Addr::LOCALHOST };
+        let http_listeners = listen(http_address, port).await?;
+        let smtp_listeners = listen(Ipv4Addr::LOCALHOST, smtp_port(port)).await?;
+        let wiki_listeners = listen(Ipv4Addr::LOCALHOST, wiki_port(port)).await?;
         std::fs::write(dir.join(MARKER_FILE), "")?;
 
         let mailbox = Mailbox::default();
@@ -120,14 +126,14 @@ fn wiki_port(port: u16) -> u16 {
     port.saturating_add(2)
 }
 
-/// Listens at both addresses of `localhost`, so that no other program answers at the second. A host may lack IPv6.
-async fn listen(port: u16) -> Result<Vec<TcpListener>, CliError> {
+/// Also listens at the IPv6 address of `localhost`, so that no other program answers there. A host may lack IPv6.
+async fn listen(address: Ipv4Addr, port: u16) -> Result<Vec<TcpListener>, CliError> {
     let bind_error = |error: io::Error| {
         CliError::unavailable(format!(
             "the tour cannot listen on port {port}: {error}; choose other ports with --base-port"
         ))
     };
-    let first = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await.map_err(bind_error)?;
+    let first = TcpListener::bind((address, port)).await.map_err(bind_error)?;
     match TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await {
         Err(error) if error.kind() == io::ErrorKind::AddrInUse => Err(bind_error(error)),
         second => Ok(std::iter::once(first).chain(second.ok()).collect()),
