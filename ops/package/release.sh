@@ -40,6 +40,7 @@ check_notices windows-client "$work"/client/passquorum*
 "$here/deb.sh" "$built/passquorum" "$out"
 "$here/rpm.sh" "$built/passquorum" "$out"
 "$here/oci.sh" "$built/passquorum" "$out"
+"$here/tarball.sh" "$built/passquorum" "$out"
 "$here/controller.sh" "$built"/passquorum-{agent,check} "$out"
 "$here/client.sh" "$built"/{passquorum-client,libpam_passquorum.so,passquorum-window} "$out"
 lintian --fail-on error "$out"/*.deb

@@ -1,7 +1,7 @@
-//! The RPM and the list of components.
+//! The RPM, the archive of the bare program and the list of components.
 
 use crate::notices::assert_node_notices;
-use crate::package::run;
+use crate::package::{read_stdout, run};
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{Cluster, binary};
 use serde_json::Value;
@@ -57,6 +57,19 @@ fn a_program_that_needs_a_newer_glibc_gets_no_rpm() {
     let built = build_rpm(&program, folder.path());
     let stderr = String::from_utf8_lossy(&built.stderr);
     assert!(!built.status.success() && stderr.contains("(GLIBC_2.36) arc4random"), "{stderr}");
+}
+
+#[test]
+fn the_archive_has_a_program_that_runs_and_its_licences() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut script = Command::new(crate::shipped("package/tarball.sh"));
+    let archive = read_stdout(script.arg(binary().unwrap()).arg(folder.path()));
+    run(Command::new("tar").args(["--extract", "--file", archive.trim()]).current_dir(folder.path()));
+    let unpacked = Path::new(archive.trim().strip_suffix(".tar.gz").unwrap());
+    let version = read_stdout(Command::new(unpacked.join("passquorum")).arg("--version"));
+    assert_eq!(version.trim(), concat!("passquorum ", env!("CARGO_PKG_VERSION")));
+    assert!(unpacked.join("LICENSE").is_file());
+    assert_node_notices(unpacked);
 }
 
 #[test]
