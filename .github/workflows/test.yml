@@ -27,7 +27,7 @@ jobs:
       CARGO_INCREMENTAL: "0"
       CARGO_PROFILE_TEST_DEBUG: "false"
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the toolchain of rust-toolchain.toml
@@ -46,7 +46,7 @@ jobs:
     env:
       XDG_CACHE_HOME: /var/cache
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The upgrade test builds the previous release from the history.
           fetch-depth: 0
@@ -55,11 +55,11 @@ jobs:
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the toolchain of rust-toolchain.toml
         run: rustup toolchain install
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Cache the previous release's program
-        uses: actions/cache@v5
+        uses: actions/cache@v6
         with:
           path: ${{ env.XDG_CACHE_HOME }}/passquorum
           key: previous-release-bookworm-${{ runner.arch }}-${{ hashFiles('ops/previous-release') }}
