@@ -15,8 +15,13 @@ use tower::ServiceExt as _;
 
 const MANUAL: &[ManualPage] = passquorum_manual::include_manual!();
 
-/// Links of the rollout checklist.
-const SITE_LINKS: &str = include_str!("../../src/admin/dashboard/rollout.rs");
+/// The sources that link to pages of the manual.
+const SITE_LINKS: &str = concat!(
+    include_str!("../../src/admin/dashboard.rs"),
+    include_str!("../../src/admin/dashboard/rollout.rs"),
+    include_str!("../../templates/admin/add_node.html"),
+    include_str!("../../templates/admin/cluster.html"),
+);
 
 async fn reader(world: &World, name: &str, manual: &'static [ManualPage]) -> Browser {
     let mut browser = signed_in(world, name).await;
