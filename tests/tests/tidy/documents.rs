@@ -64,10 +64,11 @@ fn no_blank_line_cuts_a_table() {
 /// Without an address an engine publishes a port to the whole network, and the tour's passwords are public.
 #[test]
 fn every_container_command_publishes_the_tour_on_loopback_only() {
+    let starts_container = |line: &str| line.contains("docker run") || line.contains("podman run");
     let mut commands = 0;
     for Page { path, text } in pages() {
         let text = text.replace("\\\n", " ");
-        for line in text.lines().filter(|line| line.contains(" run ") && line.contains("--listen-all")) {
+        for line in text.lines().filter(|line| starts_container(line) && line.contains("--tour")) {
             let words = line.split([' ', '`']);
             let ports: Vec<_> = words.filter(|word| word.contains(":8453")).collect();
             assert_eq!(ports, ["127.0.0.1:8453:8453"], "{path}: {line}");

@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-const OPEN_PORT_FOOTER: &str = "Whoever reaches its port can sign in as its administrator, so publish that port on 127.0.0.1 only.\n\
+const OPEN_PORT_FOOTER: &str = "Whoever reaches the tour's port can sign in as its administrator, so publish that port on 127.0.0.1 only.\n\
                                 Ctrl-C stops everything.";
 
 /// The output of `demo`. Programs rely on its JSON form.
