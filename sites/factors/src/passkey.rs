@@ -13,7 +13,7 @@ mod tests;
 pub use authenticator::SoftwareAuthenticator;
 
 use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base64::engine::general_purpose::{URL_SAFE_NO_PAD, URL_SAFE_NO_PAD_INDIFFERENT};
 use ciborium::Value;
 use public_key::PublicKey;
 use ring::digest::{SHA256, digest};
@@ -28,7 +28,10 @@ const TIMEOUT_MILLISECONDS: u32 = 300_000;
 
 const USER_PRESENT: u8 = 0x01;
 const USER_VERIFIED: u8 = 0x04;
+const BACKUP_ELIGIBLE: u8 = 0x08;
+const BACKED_UP: u8 = 0x10;
 const HAS_CREDENTIAL: u8 = 0x40;
+const HAS_EXTENSIONS: u8 = 0x80;
 
 pub struct RelyingParty {
     /// The domain that passkeys belong to.
@@ -84,7 +87,7 @@ impl Serialize for Base64UrlBytes {
 impl<'de> Deserialize<'de> for Base64UrlBytes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')).map(Self).map_err(serde::de::Error::custom)
+        URL_SAFE_NO_PAD_INDIFFERENT.decode(text).map(Self).map_err(serde::de::Error::custom)
     }
 }
 
@@ -119,12 +122,15 @@ struct ClientData {
     origin: String,
     #[serde(default, rename = "crossOrigin")]
     is_cross_origin: bool,
+    /// Without it serde would take a list for this object, and skip other members unchecked.
+    #[serde(flatten)]
+    _others: serde_json::Map<String, serde_json::Value>,
 }
 
 struct AuthenticatorData<'a> {
-    flags: u8,
     counter: u32,
-    rest: &'a [u8],
+    /// The id and the COSE key of a new passkey.
+    credential: Option<(&'a [u8], Value)>,
 }
 
 /// Whether browsers refuse this domain for the passkeys of hosts below it: it is a single label, or on the Public Suffix List.
@@ -184,19 +190,18 @@ impl RelyingParty {
     pub fn register(&self, challenge: &[u8], response: &str) -> Result<(Passkey, u32), PasskeyError> {
         let PublicKeyCredential::<AttestationResponse> { id, response } = parse_credential(response)?;
         self.check_client_data("webauthn.create", challenge, &response.client_data)?;
-        let object = parse_cbor(&response.object.0)?;
+        let Some((object, [])) = split_cbor_map(&response.object.0, Value::is_text) else {
+            return Err(PasskeyError::Malformed);
+        };
         let data = map_entry(&object, &"authData".into())
             .and_then(Value::as_bytes)
             .ok_or(PasskeyError::Malformed)?;
-        let AuthenticatorData { flags, counter, rest } = self.check_authenticator_data(data)?;
-        let (attested_id, key) = split_attested_data(rest).ok_or(PasskeyError::Malformed)?;
-        if flags & HAS_CREDENTIAL == 0
-            || attested_id != id.0
-            || !(1..=MAX_CREDENTIAL_ID_LEN).contains(&attested_id.len())
-        {
+        let AuthenticatorData { counter, credential } = self.check_authenticator_data(data)?;
+        let (attested_id, key) = credential.ok_or(PasskeyError::Malformed)?;
+        if attested_id != id.0 {
             return Err(PasskeyError::Malformed);
         }
-        let key = PublicKey::from_cose(&parse_cbor(key)?).ok_or(PasskeyError::UnsupportedKey)?;
+        let key = PublicKey::from_cose(&key).ok_or(PasskeyError::UnsupportedKey)?;
         Ok((Passkey { id, key }, counter))
     }
 
@@ -240,14 +245,24 @@ impl RelyingParty {
 
     fn check_authenticator_data<'a>(&self, data: &'a [u8]) -> Result<AuthenticatorData<'a>, PasskeyError> {
         let (party, rest) = data.split_first_chunk::<32>().ok_or(PasskeyError::Malformed)?;
-        let (&[flags, counter @ ..], rest) = rest.split_first_chunk::<5>().ok_or(PasskeyError::Malformed)?;
+        let (&[flags, counter @ ..], mut rest) =
+            rest.split_first_chunk::<5>().ok_or(PasskeyError::Malformed)?;
         if party != digest(&SHA256, self.id.as_bytes()).as_ref() {
             return Err(PasskeyError::RelyingPartyMismatch);
         }
         if flags & USER_PRESENT == 0 || flags & USER_VERIFIED == 0 {
             return Err(PasskeyError::NotVerified);
         }
-        Ok(AuthenticatorData { flags, counter: u32::from_be_bytes(counter), rest })
+        let mut credential = None;
+        if flags & HAS_CREDENTIAL != 0 {
+            let (id, key, extensions) = split_attested_data(rest).ok_or(PasskeyError::Malformed)?;
+            (credential, rest) = (Some((id, key)), extensions);
+        }
+        let lacks_extensions = flags & HAS_EXTENSIONS != 0 && split_cbor_map(rest, Value::is_text).is_none();
+        if lacks_extensions || flags & (BACKUP_ELIGIBLE | BACKED_UP) == BACKED_UP {
+            return Err(PasskeyError::Malformed);
+        }
+        Ok(AuthenticatorData { counter: u32::from_be_bytes(counter), credential })
     }
 }
 
@@ -266,18 +281,25 @@ fn parse_credential<R: serde::de::DeserializeOwned>(
     short.and_then(|response| serde_json::from_str(response).ok()).ok_or(PasskeyError::Malformed)
 }
 
-/// Splits attested credential data into the credential's id and what follows it.
-fn split_attested_data(data: &[u8]) -> Option<(&[u8], &[u8])> {
+/// Splits attested credential data into the credential's id, its key and what follows them.
+fn split_attested_data(data: &[u8]) -> Option<(&[u8], Value, &[u8])> {
     let (_model, rest) = data.split_first_chunk::<16>()?;
     let (length, rest) = rest.split_first_chunk()?;
-    rest.split_at_checked(u16::from_be_bytes(*length).into())
+    let (id, rest) = rest.split_at_checked(u16::from_be_bytes(*length).into())?;
+    let (key, rest) = split_cbor_map(rest, Value::is_integer)?;
+    (1..=MAX_CREDENTIAL_ID_LEN).contains(&id.len()).then_some((id, key, rest))
 }
 
-/// The first CBOR value in these bytes. Extensions may follow it.
-fn parse_cbor(bytes: &[u8]) -> Result<Value, PasskeyError> {
-    ciborium::de::from_reader_with_recursion_limit(bytes, 8).map_err(|_| PasskeyError::Malformed)
+/// Splits off the CBOR map at the start of these bytes, if each of its keys is of this kind.
+fn split_cbor_map(mut bytes: &[u8], is_key: fn(&Value) -> bool) -> Option<(Value, &[u8])> {
+    let map: Value = ciborium::de::from_reader_with_recursion_limit(&mut bytes, 8).ok()?;
+    let has_right_keys = map.as_map()?.iter().all(|(key, _)| is_key(key));
+    has_right_keys.then_some((map, bytes))
 }
 
+/// The value of a key that the map has exactly once.
 fn map_entry<'v>(map: &'v Value, key: &Value) -> Option<&'v Value> {
-    map.as_map()?.iter().find(|(entry_key, _)| entry_key == key).map(|(_, value)| value)
+    let mut entries = map.as_map()?.iter().filter(|(entry_key, _)| entry_key == key);
+    let (_, value) = entries.next()?;
+    entries.next().is_none().then_some(value)
 }

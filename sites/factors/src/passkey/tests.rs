@@ -24,17 +24,15 @@ struct Response {
     client: serde_json::Value,
     party: &'static str,
     flags: u8,
+    extensions: &'static [u8],
 }
 
 fn valid_response(ceremony: &str) -> Response {
     let challenge = URL_SAFE_NO_PAD.encode(CHALLENGE);
     let client = json!({ "type": ceremony, "challenge": challenge, "origin": "https://pw.corp.example" });
-    Response {
-        id: b"one",
-        client,
-        party: "corp.example",
-        flags: USER_PRESENT | USER_VERIFIED | HAS_CREDENTIAL,
-    }
+    let credential = if ceremony == "webauthn.create" { HAS_CREDENTIAL } else { 0 };
+    let flags = USER_PRESENT | USER_VERIFIED | credential;
+    Response { id: b"one", client, party: "corp.example", flags, extensions: b"" }
 }
 
 fn encoded(value: &Value) -> Vec<u8> {
@@ -65,7 +63,7 @@ impl Pair {
     }
 
     fn asserts(&self, response: &Response) -> String {
-        let data = response.head();
+        let data = [&response.head(), response.extensions].concat();
         let client = response.client.to_string().into_bytes();
         let signed = [&data, digest(&SHA256, &client).as_ref()].concat();
         let signature = match self {
@@ -81,13 +79,18 @@ impl Pair {
 }
 
 impl Response {
+    fn add_extensions(&mut self, extensions: &'static [u8]) {
+        self.flags |= HAS_EXTENSIONS;
+        self.extensions = extensions;
+    }
+
     fn head(&self) -> Vec<u8> {
         [digest(&SHA256, self.party.as_bytes()).as_ref(), &[self.flags], &9_u32.to_be_bytes()].concat()
     }
 
     fn attests(&self, key: &[u8]) -> String {
         let length = u16::try_from(self.id.len()).unwrap().to_be_bytes();
-        let data = [&self.head(), [0; 16].as_slice(), &length, self.id, key].concat();
+        let data = [&self.head(), [0; 16].as_slice(), &length, self.id, key, self.extensions].concat();
         self.with_object(encoded(&Value::Map(vec![
             ("fmt".into(), "none".into()),
             ("authData".into(), data.into()),
@@ -124,9 +127,42 @@ fn a_passkey_is_registered_stored_and_signs_for_itself_only() {
 }
 
 #[test]
-fn both_ceremonies_refuse_another_challenge_origin_or_domain_and_an_unverified_user() {
+fn both_ceremonies_take_a_synced_passkey_with_extensions_and_more_client_data() {
+    let [pair, _] = Pair::both();
+    let [created, asserted] = ["webauthn.create", "webauthn.get"].map(|ceremony| {
+        let mut response = valid_response(ceremony);
+        response.flags |= BACKUP_ELIGIBLE | BACKED_UP;
+        response.add_extensions(b"\xa1\x6bcredProtect\x02");
+        response.client["challenge"] = format!("{}=", URL_SAFE_NO_PAD.encode(CHALLENGE)).into();
+        response.client["other"] = json!([1]);
+        response
+    });
+    let (passkey, _) = party().register(CHALLENGE, &created.attests(&pair.cose())).unwrap();
+    assert_eq!(party().authenticate(CHALLENGE, &pair.asserts(&asserted), [((), &passkey)]), Ok(((), 9)));
+}
+
+#[test]
+fn a_new_passkey_has_one_reading_only() {
+    let [pair, _] = Pair::both();
+    let response = valid_response("webauthn.create");
+    let refusal = |text: String| party().register(CHALLENGE, &text).err();
+    let with_entry = |entry: &[u8]| response.attests(&[&[0xa6][..], &pair.cose()[1..], entry].concat());
+    assert_eq!(refusal(with_entry(b"\x02\x40")), None);
+    assert_eq!(refusal(with_entry(b"\x03\x27")), Some(PasskeyError::UnsupportedKey), "a second algorithm");
+    assert_eq!(refusal(with_entry(b"\xc6\x03\x27")), Some(PasskeyError::Malformed), "one under a tag");
+
+    let data = [&response.head(), [0; 16].as_slice(), b"\0\x03one", &pair.cose()].concat();
+    let object = |copies| encoded(&Value::Map(vec![("authData".into(), data.clone().into()); copies]));
+    assert_eq!(refusal(response.with_object(object(1))), None);
+    for object in [object(2), [object(1), vec![0]].concat()] {
+        assert_eq!(refusal(response.with_object(object)), Some(PasskeyError::Malformed));
+    }
+}
+
+#[test]
+fn both_ceremonies_refuse_each_wrong_part_with_its_cause() {
     type Change = fn(&mut Response);
-    let changes: [(Change, PasskeyError); 9] = [
+    let changes: [(Change, PasskeyError); 16] = [
         (|response| response.client["challenge"] = "AAAA".into(), PasskeyError::ChallengeMismatch),
         (|response| response.client["type"] = "payment.get".into(), PasskeyError::ChallengeMismatch),
         (
@@ -145,6 +181,26 @@ fn both_ceremonies_refuse_another_challenge_origin_or_domain_and_an_unverified_u
         (|response| response.party = "pw.corp.example", PasskeyError::RelyingPartyMismatch),
         (|response| response.flags &= !USER_VERIFIED, PasskeyError::NotVerified),
         (|response| response.flags &= !USER_PRESENT, PasskeyError::NotVerified),
+        (|response| response.flags |= BACKED_UP, PasskeyError::Malformed),
+        (|response| response.flags ^= HAS_CREDENTIAL, PasskeyError::Malformed),
+        (|response| response.add_extensions(b""), PasskeyError::Malformed),
+        (|response| response.add_extensions(b"\x01"), PasskeyError::Malformed),
+        (|response| response.add_extensions(b"\xa1\x01\x01"), PasskeyError::Malformed),
+        (
+            |response| {
+                response.client["challenge"] = format!("{}====", URL_SAFE_NO_PAD.encode(CHALLENGE)).into()
+            },
+            PasskeyError::Malformed,
+        ),
+        (
+            |response| {
+                response.client = ["type", "challenge", "origin"]
+                    .iter()
+                    .map(|name| response.client[*name].clone())
+                    .collect()
+            },
+            PasskeyError::Malformed,
+        ),
     ];
     let [pair, _] = Pair::both();
     let passkey = registered(&pair);
