@@ -9,7 +9,7 @@ use ring::signature::{
     RsaPublicKeyComponents, UnparsedPublicKey,
 };
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 /// The most keys that are tried for one token.
 const MAX_KEYS: usize = 16;
@@ -25,6 +25,9 @@ struct JwsHeader {
     alg: String,
     kid: Option<String>,
     crit: Option<Value>,
+    /// Without it serde would take a list for this object, and skip other members unchecked.
+    #[serde(flatten)]
+    _others: Map<String, Value>,
 }
 
 #[derive(Clone, Copy)]
@@ -40,11 +43,11 @@ impl JwkSet {
     pub(crate) fn verify_token(&self, token: &str) -> Result<Vec<u8>, OpenIdError> {
         let (signed, signature) = token.rsplit_once('.').ok_or(OpenIdError::Malformed)?;
         let (header, payload) = signed.split_once('.').ok_or(OpenIdError::Malformed)?;
-        let part = |text| decode_base64url(text).ok_or(OpenIdError::Malformed);
+        let part = |text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| OpenIdError::Malformed);
         let header = part(header)?;
         let payload = part(payload)?;
         let signature = part(signature)?;
-        let Ok(JwsHeader { alg, kid, crit: None }) = serde_json::from_slice(&header) else {
+        let Ok(JwsHeader { alg, kid, crit: None, .. }) = serde_json::from_slice(&header) else {
             return Err(OpenIdError::Malformed);
         };
         let algorithm = match alg.as_str() {
@@ -74,7 +77,7 @@ impl JwkSet {
 
 impl JwsAlgorithm {
     fn verify(self, key: &Value, message: &[u8], signature: &[u8]) -> Option<()> {
-        let bytes = |name| decode_base64url(string_field(key, name)?);
+        let bytes = |name| URL_SAFE_NO_PAD.decode(string_field(key, name)?.trim_end_matches('=')).ok();
         // Some issuers write a sign byte, which `ring` refuses.
         let number = |name| Some(bytes(name)?.into_iter().skip_while(|byte| *byte == 0).collect::<Vec<_>>());
         let rsa = |padding| {
@@ -99,8 +102,4 @@ impl JwsAlgorithm {
 
 fn string_field<'k>(key: &'k Value, name: &str) -> Option<&'k str> {
     key.get(name)?.as_str()
-}
-
-fn decode_base64url(text: &str) -> Option<Vec<u8>> {
-    URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')).ok()
 }

@@ -158,6 +158,14 @@ fn a_token_without_a_signature_or_with_a_shared_secret_is_refused() {
     assert_eq!(refused(json!({ "alg": "EdDSA", "crit": ["b64"] })), OpenIdError::Malformed);
 }
 
+#[test]
+fn a_token_needs_an_object_as_header_and_no_padding() {
+    let padded = signed(&json!({ "alg": "EdDSA" }), &json!({})) + "==";
+    for token in [padded, signed(&json!(["EdDSA", null, null]), &json!({}))] {
+        assert_eq!(open(keys(), &token), Err(OpenIdError::Malformed), "{token}");
+    }
+}
+
 #[tokio::test]
 async fn each_wrong_claim_is_refused_with_its_cause() {
     let no = |name: &str| OpenIdError::NoClaim(format!("{name:?}"));
@@ -170,6 +178,7 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
         (json!({ "aud": "other" }), OpenIdError::Audience),
         (json!({ "aud": "other", "azp": "pq" }), OpenIdError::Audience),
         (json!({ "aud": ["pq", "other"] }), OpenIdError::Audience),
+        (json!({ "aud": ["pq", 1] }), OpenIdError::Audience),
         (json!({ "azp": "other" }), OpenIdError::Audience),
         (json!({ "nonce": null }), OpenIdError::Nonce),
         (json!({ "exp": NOW - 121 }), OpenIdError::Expired(121)),
@@ -177,6 +186,7 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
         (json!({ "iat": NOW + 300 }), OpenIdError::ClockSkew(300)),
         (json!({ "iat": NOW - 600 }), OpenIdError::ClockSkew(300)),
         (json!({ "nbf": NOW + 121 }), OpenIdError::ClockSkew(121)),
+        (json!({ "nbf": (NOW + 121).to_string() }), no("nbf")),
         (json!({ "auth_time": NOW - 301 }), OpenIdError::NotFresh(301)),
         (json!({ "auth_time": null }), no("auth_time")),
         (json!({ "email": null }), no("email")),
@@ -188,6 +198,7 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
     }
     for changes in [
         json!({ "aud": ["pq", "other"], "azp": "pq" }),
+        json!({ "nbf": 0 }),
         json!({ "iat": NOW + 120 }),
         json!({ "iat": NOW - 420 }),
     ] {

@@ -67,7 +67,9 @@ impl IdTokenClaims {
         let audience = self.texts("aud");
         let client = issuer.client.as_str();
         let party = self.text("azp").ok().or((audience.len() == 1).then_some(client));
-        if !audience.contains(client) || party != Some(client) {
+        let listed = self.0.get("aud").and_then(Value::as_array);
+        let has_only_texts = listed.is_none_or(|values| values.iter().all(Value::is_string));
+        if !has_only_texts || !audience.contains(client) || party != Some(client) {
             return Err(OpenIdError::Audience);
         }
         if !bool::from(self.text("nonce").unwrap_or_default().as_bytes().ct_eq(flow.nonce().as_bytes())) {
@@ -79,6 +81,9 @@ impl IdTokenClaims {
             return Err(OpenIdError::Expired(expired_for.0 / 1000));
         }
         let latest = issued.plus(MAX_BACKDATING);
+        if self.0.get("nbf").is_some_and(|time| !time.is_number()) {
+            return Err(OpenIdError::NoClaim(quote_for_log("nbf")));
+        }
         let not_before = self.time("nbf").unwrap_or(issued).max(issued);
         let skew = now.since(latest).max(not_before.since(now));
         if skew > MAX_CLOCK_SKEW {
