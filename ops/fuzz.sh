@@ -24,6 +24,11 @@ for target in "${targets[@]}"; do
     fi
 done
 
+# A comparison that cannot fail would find nothing, and its tests are outside the main workspace.
+if [[ ${targets[*]} == *_verdicts* ]]; then
+    cargo test --manifest-path tests/fuzz/Cargo.toml --target-dir target/fuzz --package passquorum-verdicts >&2
+fi
+
 # The counters that guide libFuzzer. With --target, build scripts and macros get none.
 coverage=(level=4 inline-8bit-counters pc-table trace-compares)
 RUSTFLAGS="--cfg fuzzing -Cpasses=sancov-module ${coverage[*]/#/-Cllvm-args=-sanitizer-coverage-}" \
