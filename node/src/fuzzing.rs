@@ -179,7 +179,9 @@ pub fn node_settings(data: &[u8]) {
 /// Parses a file of the replaced product. Each element must be in one list, and the values of unknown elements must
 /// not be kept.
 pub fn former_config(data: &[u8]) {
-    let Ok(plan) = ImportPlan::from_files(&[("file".to_owned(), data.to_vec())]) else { return };
+    let Ok(plan) = ImportPlan::from_files(&[("file".to_owned(), data.to_vec())], Default::default()) else {
+        return;
+    };
     let inventory = &plan.inventory;
     assert!(inventory.unknown.iter().all(|item| item.value.is_none()));
     let lists = [&inventory.taken, &inventory.by_hand, &inventory.unknown];
@@ -199,7 +201,11 @@ pub fn answers_files(data: &[u8]) {
 
 /// Contacts of many people.
 pub fn contact_files(data: &[u8]) {
-    let Ok(file) = passquorum_sites_engine::contact_import::file::ContactFile::parse(data) else { return };
+    let Ok(file) =
+        passquorum_sites_engine::contact_import::file::ContactFile::parse(data, Default::default())
+    else {
+        return;
+    };
     let mut lines: Vec<_> = file
         .rows
         .iter()

@@ -5,7 +5,7 @@
 //! was transferred (see [`server::supervise`]). Only [`server::compose`] connects the parts.
 //!
 //! The modules, each using only those before it: [`host`], [`config`] → [`keys`], [`http`] → [`telemetry`],
-//! [`realm`], [`background`] → [`server`] → [`cli`]. [`config_tree`] and [`breaches`] need none of them.
+//! [`realm`], [`background`] → [`server`] → [`cli`]. [`config_tree`] and [`breaches`] need only [`host`].
 //!
 //! The realm key is never on a disk in clear. The node's private keys are in files of mode 0600. Only one process
 //! uses a data directory at a time. Business rules belong in the domain crate.

@@ -4,7 +4,7 @@
 
 use crate::language::{PolicyTexts, UserLanguage};
 use crate::texts::Text;
-use passquorum_text::add_lookalike_hint;
+use passquorum_text::{TextEncoding, add_lookalike_hint, decode_toml};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -199,14 +199,14 @@ impl ClientSettings {
         errors.into_iter().find(|error| !is_ignored(error)).map_or(Ok(settings), Err)
     }
 
-    /// Reads a settings file in UTF-8, UTF-16 or Windows-1252.
+    /// Reads a settings file in UTF-8, or in UTF-16 with a byte order mark.
     ///
     /// # Errors
     /// As [`Self::parse`].
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, ClientSettingsError> {
-        let decoded =
-            passquorum_text::decode(bytes).map_err(|error| ClientSettingsError::Syntax(error.to_string()))?;
-        Self::parse(&decoded.text)
+        let text = decode_toml(bytes, TextEncoding::default())
+            .map_err(|error| ClientSettingsError::Syntax(error.to_string()))?;
+        Self::parse(&text)
     }
 
     #[must_use]

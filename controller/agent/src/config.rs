@@ -3,6 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_local::folder::LocalFolder;
+use passquorum_text::{DecodeTextError, TextEncoding, decode_toml};
 use serde::Deserialize;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -37,7 +38,7 @@ enum AgentConfigError {
     #[error("{0}; `passquorum password agent-settings` prints this file")]
     Unreadable(#[from] io::Error),
     #[error(transparent)]
-    NotText(#[from] passquorum_text::DecodeTextError),
+    NotText(#[from] DecodeTextError),
     #[error(transparent)]
     Syntax(#[from] toml::de::Error),
     #[error("`{0}` is not {1}; copy it from the output of `passquorum password agent-settings`")]
@@ -57,7 +58,7 @@ impl AgentConfig {
 
     fn parse(bytes: &[u8]) -> Result<Self, AgentConfigError> {
         let RawAgentConfig { realm, realm_key, container, folder, breach_source, socket, interval } =
-            toml::from_str(&passquorum_text::decode(bytes)?.text)?;
+            toml::from_str(&decode_toml(bytes, TextEncoding::default())?)?;
         let is_uuid = realm.split('-').map(str::len).eq([8, 4, 4, 4, 12])
             && realm.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
         if !is_uuid {
@@ -99,6 +100,14 @@ mod tests {
         let bytes: Vec<_> = format!("\u{feff}{}", text()).encode_utf16().flat_map(u16::to_le_bytes).collect();
         let config = AgentConfig::parse(&bytes).unwrap();
         assert_eq!((config.container.as_str(), config.interval.as_secs()), ("CN=Ä", 5));
+    }
+
+    #[test]
+    fn a_code_page_is_refused_except_in_a_comment() {
+        let with_line = |line: &[u8]| AgentConfig::parse(&[text().as_bytes(), line].concat());
+        assert!(with_line(b"# f\xfcr DC1").is_ok());
+        let error = with_line(b"socket = 'f\xfcr'").err().unwrap().to_string();
+        assert!(error.starts_with("line 4 is not UTF-8"), "{error}");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Reads certificates in all common forms: PEM, also when an editor or the clipboard has changed it; DER, which Windows
 //! exports; and PKCS#7. Everything else in the file is left out, above all private keys.
 
-use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, decode};
+use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, decode_lossy};
 use crate::der::{self, FileContent};
 use base64::Engine as _;
 use base64::alphabet::STANDARD;
@@ -69,7 +69,7 @@ impl CertificateFile {
         if matches!(bytes, [0x30, 0x80..=0x84, ..]) {
             file.add_der(bytes)?;
         } else {
-            is_request = file.add_pem(&unescape_newlines(&decode(bytes)?.text))?;
+            is_request = file.add_pem(&unescape_newlines(&decode_lossy(bytes)?))?;
         }
         match (file.der.is_empty(), file.had_key) {
             (false, _) => Ok(file),
@@ -217,7 +217,7 @@ pub fn contains_private_key(text: &str) -> bool {
 /// # Errors
 /// When the bytes are not text.
 pub fn normalize_pem(bytes: &[u8]) -> Result<String, DecodeTextError> {
-    Ok(separate_markers(&unescape_newlines(&decode(bytes)?.text)))
+    Ok(separate_markers(&unescape_newlines(&decode_lossy(bytes)?)))
 }
 
 /// Replaces written-out line ends, which a text from JSON or an environment variable has.

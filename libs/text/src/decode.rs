@@ -1,136 +1,155 @@
-//! Converts the bytes of a file to text.
+//! Converts the bytes of a file to text. The encoding is never guessed: it is UTF-8, unless a byte order mark or the user names another.
 
+use encoding_rs::{Encoding, UTF_8};
 use std::borrow::Cow;
-use std::fmt;
+use std::str::FromStr;
+use toml_parser::lexer::TokenKind;
 
-/// The encoding of a file.
+/// An encoding that a user can name, such as `windows-1251`. The default is UTF-8.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TextEncoding {
-    /// UTF-8, which includes ASCII.
-    Utf8,
-    /// UTF-16, the encoding of Windows PowerShell and of Notepad's *Unicode*.
-    Utf16,
-    /// The code page of Western versions of Windows, which old editors and Excel's plain CSV use. A file does not name
-    /// it, so it is assumed when the others do not fit.
-    Windows1252,
+    Standard(&'static Encoding),
+    /// cmd.exe and Excel's *CSV (MS-DOS)* write it. `encoding_rs` lacks it.
+    Cp850,
 }
 
-impl fmt::Display for TextEncoding {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Utf8 => "UTF-8",
-            Self::Utf16 => "UTF-16",
-            Self::Windows1252 => "Windows-1252",
-        })
+impl Default for TextEncoding {
+    fn default() -> Self {
+        Self::Standard(UTF_8)
     }
 }
 
-/// The text of a file.
-#[derive(Clone, PartialEq, Eq)]
-pub struct DecodedText {
-    /// The text without byte order marks. Each line ends with `\n`.
-    pub text: String,
-    /// The encoding that was detected.
-    pub encoding: TextEncoding,
+impl FromStr for TextEncoding {
+    type Err = &'static str;
+
+    fn from_str(label: &str) -> Result<Self, Self::Err> {
+        let label = match label.to_ascii_lowercase().as_str() {
+            "cp850" | "ibm850" => return Ok(Self::Cp850),
+            "cp874" => "windows-874",
+            "cp932" => "shift_jis",
+            "cp936" => "gbk",
+            "cp949" => "euc-kr",
+            "cp950" => "big5",
+            _ => label,
+        };
+        let encoding = Encoding::for_label_no_replacement(label.as_bytes());
+        encoding.map(Self::Standard).ok_or("name an encoding such as windows-1252, cp850 or shift_jis")
+    }
 }
 
-impl DecodedText {
-    /// What to tell the user if the encoding was only assumed.
+impl TextEncoding {
+    pub const WINDOWS_1252: Self = Self::Standard(encoding_rs::WINDOWS_1252);
+    pub const UTF_16LE: Self = Self::Standard(encoding_rs::UTF_16LE);
+    pub const UTF_16BE: Self = Self::Standard(encoding_rs::UTF_16BE);
+
     #[must_use]
-    pub fn encoding_warning(&self) -> Option<&'static str> {
-        (self.encoding == TextEncoding::Windows1252).then_some(
-            "it is not UTF-8 and was read as Windows-1252; if it has another code page, save it as UTF-8",
-        )
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Standard(encoding) => encoding.name(),
+            Self::Cp850 => "cp850",
+        }
+    }
+
+    /// A byte order mark overrides the encoding.
+    pub(crate) fn for_file(self, prefix: &[u8]) -> Self {
+        Encoding::for_bom(prefix).map_or(self, |(encoding, _)| Self::Standard(encoding))
     }
 }
 
 /// Why a file is not text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeTextError {
-    /// The file begins like an archive or compressed data.
-    #[error("this is a {0} file; unpack it first")]
-    Archive(&'static str),
-    /// The file contains a NUL byte, which text never does.
-    #[error("line {line} contains a NUL byte, so this is not a text file; save it as text in UTF-8")]
+    /// Archives have such bytes, and so has UTF-16 without a byte order mark.
+    #[error("line {line} contains a NUL byte; unpack the file if it is an archive, or save it as UTF-8")]
     Nul {
         /// Counted from 1.
         line: usize,
     },
-    /// The file has none of the supported encodings.
-    #[error("line {line} is neither UTF-8, UTF-16 nor Windows-1252; save the file as UTF-8")]
-    Unknown {
+    #[error("line {line} is not {}; save the file as UTF-8", encoding.name())]
+    Invalid {
         /// Counted from 1.
         line: usize,
+        encoding: TextEncoding,
     },
-    #[error(
-        "the given encoding is unknown, or the file has another; name one such as windows-1251, or save the file as UTF-8"
-    )]
-    EncodingMismatch,
 }
 
+/// Follows a [`DecodeTextError`] of a file that a command reads.
+pub const ENCODING_HINT: &str = "or give the command its encoding, such as --encoding windows-1252";
+
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
-/// The byte order mark in UTF-8.
-pub(crate) const UTF8_BOM: &[u8] = b"\xef\xbb\xbf";
+/// What the decoder puts in place of invalid bytes.
+pub(crate) const REPLACEMENT: char = char::REPLACEMENT_CHARACTER;
 
-const ARCHIVE_SIGNATURES: [(&[u8], &str); 7] = [
-    (b"\x1f\x8b", "gzip"),
-    (b"PK\x03\x04", "ZIP (or Excel)"),
-    (b"7z\xbc\xaf\x27\x1c", "7-Zip"),
-    (b"\xfd7zXZ\0", "xz"),
-    (b"BZh91AY&SY", "bzip2"),
-    (b"\x28\xb5\x2f\xfd", "Zstandard"),
-    (b"Rar!\x1a\x07", "RAR"),
-];
-
-/// The bytes from 0x80 in code page 850, which cmd.exe and Excel's *CSV (MS-DOS)* write. `encoding_rs` lacks it.
+/// The bytes from 0x80.
 const CP850_UPPER_HALF: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
 
-/// Reads a file as UTF-8 or UTF-16, otherwise as Windows-1252.
-pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
-    reject_archive(bytes)?;
-    let (text, encoding) = match decode_utf16(bytes) {
-        Some(text) => (text?, TextEncoding::Utf16),
-        None => match decode_8bit(bytes) {
-            Ok((text, encoding)) => (text.into_owned(), encoding),
-            Err(offset) => return Err(DecodeTextError::Unknown { line: line_number_at(bytes, offset) }),
-        },
+/// Reads a file as UTF-8, or as its byte order mark says. The text has no such marks, and each line ends with `\n`.
+pub fn decode(bytes: &[u8]) -> Result<String, DecodeTextError> {
+    decode_as(bytes, TextEncoding::default())
+}
+
+/// The same in the encoding that the user has named.
+pub fn decode_as(bytes: &[u8], encoding: TextEncoding) -> Result<String, DecodeTextError> {
+    decode_with(bytes, encoding, |text| text.find(REPLACEMENT))
+}
+
+/// The same for TOML, whose comments may have invalid bytes.
+pub fn decode_toml(bytes: &[u8], encoding: TextEncoding) -> Result<String, DecodeTextError> {
+    decode_with(bytes, encoding, |text| {
+        let tokens = toml_parser::Source::new(text).lex();
+        let mut spans = tokens.filter(|token| token.kind() != TokenKind::Comment).map(|token| token.span());
+        spans.find_map(|span| Some(span.start() + text.get(span.start()..span.end())?.find(REPLACEMENT)?))
+    })
+}
+
+/// As [`decode`], but lines that begin with `#` may have invalid bytes.
+pub fn decode_commented(bytes: &[u8]) -> Result<String, DecodeTextError> {
+    decode_with(bytes, TextEncoding::default(), |text| {
+        let mut offset = 0;
+        for line in text.split_inclusive('\n') {
+            if !line.starts_with('#') && line.contains(REPLACEMENT) {
+                return Some(offset);
+            }
+            offset += line.len();
+        }
+        None
+    })
+}
+
+/// As [`decode`], for formats such as PEM, in which all but ASCII is a remark. Invalid bytes become U+FFFD.
+pub fn decode_lossy(bytes: &[u8]) -> Result<String, DecodeTextError> {
+    decode_with(bytes, TextEncoding::default(), |_| None)
+}
+
+/// `find_invalid` gives the offset of the first [`REPLACEMENT`] that matters.
+fn decode_with(
+    bytes: &[u8],
+    encoding: TextEncoding,
+    find_invalid: fn(&str) -> Option<usize>,
+) -> Result<String, DecodeTextError> {
+    let encoding = encoding.for_file(bytes);
+    let (text, has_invalid) = match encoding {
+        TextEncoding::Standard(encoding) => encoding.decode_with_bom_removal(bytes),
+        TextEncoding::Cp850 => (Cow::Owned(decode_cp850(bytes)), false),
     };
+    let text = normalize_newlines(&text);
+    let line_at = |offset| text.bytes().take(offset).filter(|byte| *byte == b'\n').count() + 1;
     if let Some(offset) = text.find('\0') {
-        return Err(DecodeTextError::Nul { line: line_number_at(text.as_bytes(), offset) });
+        return Err(DecodeTextError::Nul { line: line_at(offset) });
     }
-    Ok(DecodedText { text: normalize_newlines(&text), encoding })
+    if has_invalid && let Some(offset) = find_invalid(&text) {
+        return Err(DecodeTextError::Invalid { line: line_at(offset), encoding });
+    }
+    Ok(text)
 }
 
-/// Reads a file in the encoding that the user has named, such as `windows-1251`. A byte order mark overrides it.
-pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
-    reject_archive(bytes)?;
-    let label = match label.to_ascii_lowercase().as_str() {
-        "cp850" | "ibm850" => match encoding_rs::Encoding::for_bom(bytes) {
-            Some((encoding, _)) => encoding.name(),
-            None => return decode_cp850(bytes).ok_or(DecodeTextError::EncodingMismatch),
-        },
-        "cp874" => "windows-874",
-        "cp932" => "shift_jis",
-        "cp936" => "gbk",
-        "cp949" => "euc-kr",
-        "cp950" => "big5",
-        _ => label,
-    };
-    let encoding = encoding_rs::Encoding::for_label_no_replacement(label.as_bytes())
-        .ok_or(DecodeTextError::EncodingMismatch)?;
-    match encoding.decode(bytes) {
-        (text, _, false) if !text.contains('\0') => Ok(normalize_newlines(&text)),
-        _ => Err(DecodeTextError::EncodingMismatch),
-    }
-}
-
-fn decode_cp850(bytes: &[u8]) -> Option<String> {
-    let characters = bytes.iter().map(|byte| match byte.checked_sub(0x80) {
+pub(crate) fn decode_cp850(bytes: &[u8]) -> String {
+    let characters = bytes.iter().filter_map(|byte| match byte.checked_sub(0x80) {
         Some(index) => CP850_UPPER_HALF.chars().nth(usize::from(index)),
-        None => (*byte != 0).then_some(char::from(*byte)),
+        None => Some(char::from(*byte)),
     });
-    Some(normalize_newlines(&characters.collect::<Option<String>>()?))
+    characters.collect()
 }
 
 /// Whether a text is UTF-8 that some program has read in a code page, such as `MÃ¼nchen`.
@@ -146,72 +165,6 @@ pub fn is_misread_utf8(text: &str) -> bool {
             !has_unmappable
                 && (is_long || original.chars().all(|letter| matches!(letter, ' '..='~' | 'À'..='ž' | '’')))
         })
-}
-
-/// Refuses a file that begins like an archive.
-pub(crate) fn reject_archive(prefix: &[u8]) -> Result<(), DecodeTextError> {
-    let archive = ARCHIVE_SIGNATURES.iter().find(|(magic, _)| prefix.starts_with(magic));
-    archive.map_or(Ok(()), |(_, name)| Err(DecodeTextError::Archive(name)))
-}
-
-/// Whether the text is UTF-16, by a byte order mark or by zeros beside ASCII letters. Returns `true` for little-endian
-/// text.
-pub(crate) fn detect_utf16(prefix: &[u8]) -> Option<bool> {
-    match prefix {
-        [0xff, 0xfe, ..] => Some(true),
-        [0xfe, 0xff, ..] => Some(false),
-        _ => guess_utf16_byte_order(prefix),
-    }
-}
-
-/// The text, if it is UTF-16.
-fn decode_utf16(bytes: &[u8]) -> Option<Result<String, DecodeTextError>> {
-    let is_little_endian = detect_utf16(bytes)?;
-    let unit = |pair: &[u8]| match *pair {
-        [a, b] if is_little_endian => u16::from_le_bytes([a, b]),
-        [a, b] => u16::from_be_bytes([a, b]),
-        // Half a character at the end becomes an unpaired surrogate, which is an error.
-        _ => 0xd800,
-    };
-    let mut line = 1;
-    let decoded = char::decode_utf16(bytes.chunks(2).map(unit));
-    let text = decoded.map(|character| {
-        let character = character.map_err(|_| DecodeTextError::Unknown { line })?;
-        line += usize::from(character == '\n');
-        Ok(character)
-    });
-    Some(text.collect())
-}
-
-/// Whether one byte in each pair is often zero at the beginning. Returns `true` if it is the second one.
-fn guess_utf16_byte_order(bytes: &[u8]) -> Option<bool> {
-    let prefix = bytes.get(..bytes.len().min(64) / 2 * 2).filter(|prefix| !prefix.is_empty())?;
-    let zeros = |offset: usize| prefix.iter().skip(offset).step_by(2).filter(|byte| **byte == 0).count();
-    match (zeros(0), zeros(1)) {
-        (0, low) if low * 4 > prefix.len() => Some(true),
-        (high, 0) if high * 4 > prefix.len() => Some(false),
-        _ => None,
-    }
-}
-
-/// Reads UTF-8 or Windows-1252. Otherwise returns the position of the invalid byte.
-pub(crate) fn decode_8bit(bytes: &[u8]) -> Result<(Cow<'_, str>, TextEncoding), usize> {
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        return Ok((Cow::Borrowed(text), TextEncoding::Utf8));
-    }
-    // These five bytes are undefined in Windows-1252.
-    match bytes.iter().position(|byte| matches!(byte, 0x81 | 0x8d | 0x8f | 0x90 | 0x9d)) {
-        Some(offset) => Err(offset),
-        None => {
-            let bytes = bytes.strip_prefix(UTF8_BOM).unwrap_or(bytes);
-            let (text, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes);
-            Ok((text, TextEncoding::Windows1252))
-        }
-    }
-}
-
-fn line_number_at(bytes: &[u8], offset: usize) -> usize {
-    bytes.iter().take(offset).filter(|byte| **byte == b'\n').count() + 1
 }
 
 /// Replaces all line ends by `\n` and removes byte order marks, which joined files also have in the middle.
@@ -230,71 +183,48 @@ fn normalize_newlines(text: &str) -> String {
     output
 }
 
-impl fmt::Debug for DecodedText {
-    /// Omits the text, which may be a secret.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Decoded").field("encoding", &self.encoding).finish_non_exhaustive()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const TEXT: &str = "Größe\nMüller – 5 €\n";
-
-    fn utf16(text: &str, is_little_endian: bool) -> Vec<u8> {
-        let pair = |unit: u16| if is_little_endian { unit.to_le_bytes() } else { unit.to_be_bytes() };
-        text.encode_utf16().flat_map(pair).collect()
-    }
-
-    fn read(bytes: &[u8]) -> (String, TextEncoding) {
-        let read = decode(bytes).unwrap();
-        (read.text, read.encoding)
+    #[test]
+    fn joined_files_lose_all_byte_order_marks() {
+        assert_eq!(decode("\u{feff}a\r\n\u{feff}b\u{feff}c".as_bytes()).unwrap(), "a\nbc");
+        assert_eq!(decode(b"\xef\xbb\xbf").unwrap(), "");
     }
 
     #[test]
-    fn a_text_is_the_same_in_every_encoding_and_with_every_line_end() {
-        for line_end in ["\n", "\r\n", "\r"] {
-            let saved = TEXT.replace('\n', line_end);
-            let marked = format!("\u{feff}{saved}");
-            let windows = encoding_rs::WINDOWS_1252.encode(&saved).0.into_owned();
-            assert_eq!(read(saved.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
-            assert_eq!(read(marked.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
-            assert_eq!(read(&windows), (TEXT.to_owned(), TextEncoding::Windows1252));
-            for is_little_endian in [true, false] {
-                for text in [&saved, &marked] {
-                    assert_eq!(read(&utf16(text, is_little_endian)), (TEXT.to_owned(), TextEncoding::Utf16));
-                }
-            }
+    fn a_file_that_is_not_text_is_refused_with_the_line() {
+        for (bytes, expected) in [
+            (&b"\x1f\x8b\x08\0rest"[..], "line 1 contains a NUL byte"),
+            (b"one\ntwo\0three four", "line 2 contains a NUL byte"),
+            (b"one\rtwo\r\n\xe4", "line 3 is not UTF-8"),
+            (b"\xff\xfea\0\n\0b", "line 2 is not UTF-16LE"),
+        ] {
+            let message = decode(bytes).unwrap_err().to_string();
+            assert!(message.starts_with(expected), "{message}");
         }
     }
 
     #[test]
-    fn joined_files_lose_all_byte_order_marks() {
-        assert_eq!(read("\u{feff}a\r\n\u{feff}b\u{feff}c".as_bytes()).0, "a\nbc");
+    fn a_named_encoding_is_read_unless_a_byte_order_mark_names_another() {
+        for (label, bytes) in [("CP850", b"Gr\x81\xe1e\xff\r\n"), ("latin1", b"Gr\xfc\xdfe\xa0\r\n")] {
+            let encoding = label.parse().unwrap();
+            assert_eq!(decode_as(bytes, encoding).unwrap(), "Grüße\u{a0}\n");
+            assert_eq!(decode_as("\u{feff}Grüße".as_bytes(), encoding).unwrap(), "Grüße");
+            assert_eq!(decode_as(b"a\0", encoding), Err(DecodeTextError::Nul { line: 1 }));
+        }
+        assert!("klingon".parse::<TextEncoding>().is_err());
     }
 
     #[test]
-    fn a_file_that_is_not_text_is_refused_with_its_type_or_the_line() {
-        assert_eq!(decode(b"\x1f\x8b\x08rest").unwrap_err(), DecodeTextError::Archive("gzip"));
-        assert_eq!(read(b"BZh is how my passphrase begins").1, TextEncoding::Utf8);
-        assert_eq!(decode(b"PK\x03\x04rest").unwrap_err(), DecodeTextError::Archive("ZIP (or Excel)"));
-        assert_eq!(decode(b"one\ntwo\0three four").unwrap_err(), DecodeTextError::Nul { line: 2 });
-        assert_eq!(decode(b"one\ntwo\n\x81").unwrap_err(), DecodeTextError::Unknown { line: 3 });
-        assert_eq!(decode(b"\xff\xfea\0\n\0b").unwrap_err(), DecodeTextError::Unknown { line: 2 });
-    }
-
-    #[test]
-    fn code_page_850_is_read_unless_a_byte_order_mark_names_another() {
-        assert_eq!(decode_as(b"Gr\x81\xe1e\xff\r\n", "CP850").unwrap(), "Grüße\u{a0}\n");
-        assert_eq!(decode_as("\u{feff}Grüße".as_bytes(), "cp850").unwrap(), "Grüße");
-        assert_eq!(decode_as(b"a\0", "cp850"), Err(DecodeTextError::EncodingMismatch));
-    }
-
-    #[test]
-    fn an_empty_file_is_text() {
-        assert_eq!(read(b""), (String::new(), TextEncoding::Utf8));
-        assert_eq!(read(b"\xef\xbb\xbf"), (String::new(), TextEncoding::Utf8));
+    fn an_invalid_byte_is_allowed_only_in_a_comment() {
+        let encoding = TextEncoding::default();
+        let invalid = |line| Err(DecodeTextError::Invalid { line, encoding });
+        assert!(decode_toml(b"# \xfc\na = '#' # \xfc\n", encoding).is_ok());
+        assert_eq!(decode_toml(b"# \xfc\na = '# \xfc'\n", encoding), invalid(2));
+        assert_eq!(decode_toml(b"a = \"\"\"\n# \xfc\n\"\"\"\n", encoding), invalid(2));
+        assert!(decode_commented(b"# \xfc\na = b\n").is_ok());
+        assert_eq!(decode_commented(b"# \xfc\na = b # \xfc\n"), invalid(2));
     }
 }

@@ -4,7 +4,7 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use crate::certificates::{CertificateFile, contains_private_key, normalize_ca_pem, normalize_pem};
-use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
+use crate::decode::{BYTE_ORDER_MARK, REPLACEMENT, TextEncoding, decode, decode_commented, decode_toml};
 use crate::der;
 use crate::fold::strip_invisible;
 use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
@@ -16,7 +16,9 @@ use std::io::BufReader;
 /// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
 pub fn texts(data: &[u8]) {
     let lines = read_lines(data);
-    let Ok(DecodedText { text, encoding }) = decode(data) else { return };
+    let settings = [decode_toml(data, TextEncoding::default()), decode_commented(data)];
+    let Ok(text) = decode(data) else { return };
+    assert!(settings.iter().all(|read| read.as_ref() == Ok(&text)));
     assert!(split_pasted_list(&text).iter().all(|entry| !entry.is_empty() && !entry.contains('\n')));
     assert!(split_pasted_values(&text, []).iter().all(|value| !value.is_empty() && !value.contains(',')));
     assert!(strip_invisible(&text).contains(&read_pasted_name(&text)));
@@ -25,14 +27,10 @@ pub fn texts(data: &[u8]) {
         assert_eq!(link, text);
     }
     assert!(text.ends_with(strip_list_marker(&text)));
-    match decode(text.as_bytes()) {
-        Ok(again) => assert!(again.text == text && again.encoding == TextEncoding::Utf8, "{text:?}"),
-        // The encoding or a byte order mark has hidden that the text begins as an archive does.
-        Err(error) => assert!(matches!(error, DecodeTextError::Archive(_)), "{error}"),
-    }
+    assert_eq!(decode(text.as_bytes()).as_ref(), Ok(&text));
     let lines = lines.expect("a text has lines");
-    // A single line may be UTF-8 where the whole file is not, and of a very long one only the beginning is kept.
-    if encoding != TextEncoding::Windows1252 && data.len() <= MAX_LINE_BYTES {
+    // Of a very long line only the beginning is kept, and a line with a lost letter counts as invalid.
+    if data.len() <= MAX_LINE_BYTES / 2 && !text.contains(REPLACEMENT) {
         let whole: Vec<&str> = text.split('\n').filter(|line| !line.is_empty()).collect();
         assert_eq!(lines, whole);
     }
@@ -40,12 +38,11 @@ pub fn texts(data: &[u8]) {
 
 /// The lines that are not empty, read through a buffer that is too small for most.
 fn read_lines(data: &[u8]) -> Result<Vec<String>, LineError> {
-    let mut lines = LineReader::new(BufReader::with_capacity(64, data));
+    let mut lines = LineReader::new(BufReader::with_capacity(64, data), TextEncoding::default())?;
     let mut output = Vec::new();
     while let Some(line) = lines.next_line()? {
         output.push(line.text().unwrap_or_default().replace(BYTE_ORDER_MARK, ""));
     }
-    assert_eq!(lines.bytes_read(), data.len() as u64);
     output.retain(|line| !line.is_empty());
     Ok(output)
 }

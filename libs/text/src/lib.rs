@@ -1,6 +1,6 @@
 //! Reads texts from users, whatever editor, shell or spreadsheet wrote them.
 //!
-//! All files and standard input go through [`decode`]. It returns plain UTF-8 without byte order marks, in which each
+//! All files and standard input go through [`decode`] or a variant of it. It returns plain UTF-8 without byte order marks, in which each
 //! line ends with `\n`. [`LineReader`] follows the same rules for files that are too large for memory. [`CertificateFile`]
 //! reads files with certificates. All comparisons of texts that may be written differently use [`fold_case`].
 //! [`chunks`] spreads a long text over the values of an attribute.
@@ -20,7 +20,10 @@ mod pasted;
 pub use certificates::{
     CertificateFile, ParseCertificateError, contains_private_key, normalize_ca_pem, normalize_pem,
 };
-pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as, is_misread_utf8};
+pub use decode::{
+    DecodeTextError, ENCODING_HINT, TextEncoding, decode, decode_as, decode_commented, decode_lossy,
+    decode_toml, is_misread_utf8,
+};
 pub use fold::{
     eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, lookalike_forms,
     strip_invisible, to_typed_form, transliterate, unaccented_chars,

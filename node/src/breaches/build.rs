@@ -9,7 +9,7 @@ pub(super) mod words;
 use super::BreachFile;
 use crate::host::secret_file::check_replaceable;
 use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
-use passquorum_text::{DecodeTextError, LineError, LineReader, RawLine};
+use passquorum_text::{DecodeTextError, ENCODING_HINT, LineError, LineReader, RawLine, TextEncoding};
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek as _, SeekFrom, Write as _};
 use std::os::unix::fs::MetadataExt as _;
@@ -72,7 +72,7 @@ pub enum BuildError {
         line: u64,
         reason: &'static str,
     },
-    #[error("{}: {reason}", path.display())]
+    #[error("{}: {reason}, {ENCODING_HINT}", path.display())]
     NotText { path: PathBuf, reason: DecodeTextError },
     #[error("{}: the list contains no passwords", .0.display())]
     Empty(PathBuf),
@@ -99,12 +99,13 @@ impl BuildError {
 /// Returns a [`BuildError`]. An existing file then stays unchanged.
 pub fn build(
     list: &Path,
+    encoding: TextEncoding,
     format: ListFormat,
     output: &Path,
     on_progress: &mut dyn FnMut(u64, u64),
 ) -> Result<BuildSummary, BuildError> {
     check_replaceable(output).map_err(BuildError::io(output))?;
-    let mut source = ListSource::open(list, on_progress)?;
+    let mut source = ListSource::open(list, encoding, on_progress)?;
     let temp_path = output.with_added_extension("new");
     let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));
     if [identity(output), identity(&temp_path)].contains(&identity(list)) {
@@ -254,10 +255,15 @@ struct ListSource<'t> {
 }
 
 impl<'t> ListSource<'t> {
-    fn open(path: &Path, on_progress: &'t mut dyn FnMut(u64, u64)) -> Result<Self, BuildError> {
+    fn open(
+        path: &Path,
+        encoding: TextEncoding,
+        on_progress: &'t mut dyn FnMut(u64, u64),
+    ) -> Result<Self, BuildError> {
         let file = File::open(path).map_err(BuildError::io(path))?;
         let length = file.metadata().map_err(BuildError::io(path))?.len();
-        let lines = LineReader::new(BufReader::with_capacity(BUFFER_BYTES, file));
+        let lines = LineReader::new(BufReader::with_capacity(BUFFER_BYTES, file), encoding)
+            .map_err(BuildError::io(path))?;
         Ok(Self { path: path.to_owned(), lines, length, on_progress })
     }
 

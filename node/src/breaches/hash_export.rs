@@ -4,7 +4,7 @@
 use super::BreachFile;
 use passquorum_domain::ports::BreachListError;
 use passquorum_rules::breaches::HashAlgorithm;
-use passquorum_text::{DecodeTextError, LineError, LineReader};
+use passquorum_text::{DecodeTextError, ENCODING_HINT, LineError, LineReader, TextEncoding};
 use std::io::{self, BufRead};
 
 #[derive(Debug, Default, PartialEq, Eq, serde::Serialize)]
@@ -13,9 +13,6 @@ pub struct BreachFindings {
     pub checked: u64,
     /// The accounts whose password is on the list.
     pub breached: Vec<String>,
-    /// Whether one of these names was read as Windows-1252.
-    #[serde(skip)]
-    pub is_encoding_assumed: bool,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -28,7 +25,7 @@ pub enum ExportError {
     NotNtlm,
     #[error("the export cannot be read: {0}")]
     Io(io::Error),
-    #[error("the export: {0}")]
+    #[error("{0}, {ENCODING_HINT}")]
     NotText(DecodeTextError),
     #[error("line {0} of the export has neither the form NAME:NTHASH nor NAME:ID:LMHASH:NTHASH")]
     Line(usize),
@@ -37,12 +34,16 @@ pub enum ExportError {
 }
 
 /// Reads the output of `pdbedit -Lw`, or that of DSInternals in the view `HashcatNT` or `PWDump`.
-pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFindings, ExportError> {
+pub fn check_export(
+    file: &BreachFile,
+    export: impl BufRead,
+    encoding: TextEncoding,
+) -> Result<BreachFindings, ExportError> {
     let mut list = file.open().map_err(|error| file.error_with_path(&error))?;
     if list.header().hash != HashAlgorithm::Ntlm {
         return Err(ExportError::NotNtlm);
     }
-    let mut lines = LineReader::new(export);
+    let mut lines = LineReader::new(export, encoding).map_err(ExportError::Io)?;
     let mut findings = BreachFindings::default();
     loop {
         let line_number = lines.line_number() + 1;
@@ -53,7 +54,7 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFin
         let Some(line) = line else {
             return if findings.checked > 0 { Ok(findings) } else { Err(ExportError::Empty) };
         };
-        let text = line.text().ok_or(ExportError::NotText(DecodeTextError::Unknown { line: line_number }))?;
+        let text = line.text().map_err(ExportError::NotText)?;
         if text.trim().is_empty() {
             continue;
         }
@@ -65,7 +66,6 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFin
         findings.checked += 1;
         if list.contains_prefix(key).map_err(|error| file.error_with_path(&error))? {
             findings.breached.push(account.to_owned());
-            findings.is_encoding_assumed |= str::from_utf8(line.as_bytes()).is_err();
         }
     }
 }
@@ -104,8 +104,8 @@ mod tests {
         let published = folder.path().join("published");
         let file = BreachFile(folder.path().join("list"));
         std::fs::write(&published, list).unwrap();
-        build(&published, ListFormat::Hashes, &file.0, &mut |_, _| {}).unwrap();
-        check_export(&file, export)
+        build(&published, TextEncoding::default(), ListFormat::Hashes, &file.0, &mut |_, _| {}).unwrap();
+        check_export(&file, export, TextEncoding::default())
     }
 
     #[test]
@@ -121,11 +121,7 @@ mod tests {
         for saved in [export.as_bytes(), &as_powershell_saves] {
             assert_eq!(
                 checked(KNOWN, saved).unwrap(),
-                BreachFindings {
-                    checked: 3,
-                    breached: vec!["ann".into(), "bob".into()],
-                    is_encoding_assumed: false
-                }
+                BreachFindings { checked: 3, breached: vec!["ann".into(), "bob".into()] }
             );
         }
     }
@@ -142,13 +138,6 @@ mod tests {
         for export in ["", "\n", "Guest:\n"] {
             assert_matches!(checked(KNOWN, export.as_bytes()), Err(ExportError::Empty), "{export:?}");
         }
-    }
-
-    #[test]
-    fn an_assumed_or_unknown_code_page_is_reported() {
-        let export = [b"j\x94rg:".as_slice(), KNOWN.as_bytes()].concat();
-        assert!(checked(KNOWN, &export).unwrap().is_encoding_assumed);
-        assert!(checked(KNOWN, b"m\x81ller:\n").unwrap_err().to_string().contains("UTF-8"));
     }
 
     proptest! {

@@ -5,6 +5,7 @@ use super::*;
 use data_encoding::HEXUPPER;
 use md4::Md4;
 use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
+use passquorum_text::TextEncoding;
 use proptest::prelude::*;
 use sha1::{Digest as _, Sha1};
 use std::assert_matches;
@@ -35,7 +36,7 @@ fn made(folder: &tempfile::TempDir, list: &str, format: ListFormat) -> Result<Br
     let from = folder.path().join("list.txt");
     let to = folder.path().join("list");
     std::fs::write(&from, list).unwrap();
-    build(&from, format, &to, &mut |_, _| {}).map(|_| BreachFile(to))
+    build(&from, TextEncoding::default(), format, &to, &mut |_, _| {}).map(|_| BreachFile(to))
 }
 
 #[test]
@@ -120,7 +121,7 @@ fn made_of(list: &[u8], format: ListFormat) -> Result<(BuildSummary, BreachFile)
     let from = folder.join("list.txt");
     let to = folder.join("list");
     std::fs::write(&from, list).unwrap();
-    build(&from, format, &to, &mut |_, _| {}).map(|built| (built, BreachFile(to)))
+    build(&from, TextEncoding::default(), format, &to, &mut |_, _| {}).map(|built| (built, BreachFile(to)))
 }
 
 #[test]
@@ -128,11 +129,9 @@ fn passwords_are_found_however_their_list_was_saved() {
     let words = ["Summer2024!", "Müller123", "a:b 7", "x"];
     let lines = |line: fn(&str) -> String| words.map(line).concat();
     let plain = lines(|word| format!("{word}\r\n"));
-    let windows = plain.chars().map(|character| u8::try_from(u32::from(character)).unwrap()).collect();
     for (form, saved) in [
         ("with a byte order mark", format!("\u{feff}{plain}").into_bytes()),
         ("in UTF-16", utf16(&plain)),
-        ("in Windows-1252", windows),
         ("with carriage returns", plain.replace("\r\n", "\r").into_bytes()),
         ("joined", format!("a\n\u{feff}{plain}").into_bytes()),
         ("with counts", lines(|word| format!("{word}:17\n")).into_bytes()),
@@ -170,7 +169,7 @@ fn unusable_list_is_rejected_with_the_line_number() {
     let hashes = published(&["one".into(), "two".into()], HashAlgorithm::Sha1);
     let long = format!("one\n{}\n", "x".repeat(257));
     for (saved, format, why) in [
-        (&b"\x1f\x8b\x08\x08"[..], ListFormat::Words, "this is a gzip file"),
+        (&b"\x1f\x8b\x08\0"[..], ListFormat::Words, "unpack the file"),
         (b"one\ntw\0o", ListFormat::Words, "line 2 contains a NUL byte"),
         (hashes.as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
         (format!("hash,count\n{hashes}").as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
@@ -181,7 +180,7 @@ fn unusable_list_is_rejected_with_the_line_number() {
             "line 2: this line, like many others, is longer than any password",
         ),
         (b"<!DOCTYPE html>\n<p>Not found", ListFormat::Words, "line 1: this is a web page"),
-        (b"a\n\x81\n", ListFormat::Words, "line 2: this line, like many others, is neither UTF-8"),
+        (b"\n\x81\n", ListFormat::Words, "line 2 is not UTF-8"),
         (b"one\ntwo\n", ListFormat::Hashes, "line 1: use HASH or HASH:COUNT"),
     ] {
         let message = made_of(saved, format).unwrap_err().to_string();
@@ -202,7 +201,8 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
     let list = folder.path().join("list.new");
     std::fs::write(&list, "dragon\n").unwrap();
     for to in ["./list.new", "list"] {
-        let built = build(&list, ListFormat::Words, &folder.path().join(to), &mut |_, _| {});
+        let built =
+            build(&list, TextEncoding::default(), ListFormat::Words, &folder.path().join(to), &mut |_, _| {});
         assert_matches!(built, Err(BuildError::SameFile(_)), "{to}");
     }
     assert_eq!(std::fs::read_to_string(list).unwrap(), "dragon\n");
@@ -215,7 +215,9 @@ fn a_pipe_is_not_replaced_by_the_built_file() {
     std::fs::write(&list, "dragon\n").unwrap();
     let pipe = folder.path().join("pipe");
     rustix::fs::mkfifoat(rustix::fs::CWD, &pipe, rustix::fs::Mode::RWXU).unwrap();
-    let message = build(&list, ListFormat::Words, &pipe, &mut |_, _| {}).unwrap_err().to_string();
+    let message = build(&list, TextEncoding::default(), ListFormat::Words, &pipe, &mut |_, _| {})
+        .unwrap_err()
+        .to_string();
     assert!(message.contains("not a regular file"), "{message}");
     assert!(!pipe.is_file());
 }
@@ -231,8 +233,8 @@ fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
     for line in ["dragon;;\n", "dragon\t9,120\n", "1. dragon\n", "• dragon\n", "bob:dragon\n"] {
         assert!(reading(&line.repeat(3)).contains("further columns"), "{line}");
     }
-    let notes = made_of(b"dragon\n\xef\xe0\xf0\n", ListFormat::Words).unwrap().0.notes;
-    assert!(notes.concat().contains("line 2 is not UTF-8"));
+    let notes = made_of(b"dragon\n\xef\xe0\xf0\nK\xf6ln\n", ListFormat::Words).unwrap().0.notes.concat();
+    assert!(notes.contains("skipped 2 of the lines") && notes.contains("line 2 is not UTF-8"), "{notes}");
     let hashes = published(&["one".into()], HashAlgorithm::Sha1) + "  \n";
     assert_eq!(made_of(hashes.as_bytes(), ListFormat::Hashes).unwrap().0.passwords, 1);
 }
@@ -259,7 +261,7 @@ fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
     let words: String = (0..2_000).map(|number| format!("word-{number}\n")).collect();
     let list = [words.as_bytes(), b"\x81\n", "x".repeat(300).as_bytes(), b"\nlast"].concat();
     let (built, file) = made_of(&list, ListFormat::Words).unwrap();
-    assert_eq!((built.passwords, built.skipped_lines), (2_001, 2));
+    assert_eq!((built.passwords, built.skipped_lines), (2_001, 1));
     assert!(["word-0", "word-1999", "last"].iter().all(|word| file.contains(&password(word)).unwrap()));
 }
 

@@ -11,6 +11,7 @@ mod connection;
 mod demo;
 mod directory;
 mod drill;
+mod encoding;
 mod factors;
 mod help;
 mod history;
@@ -58,6 +59,7 @@ pub use directory::{
     PushTarget, RemovePointArgs, SelftestArgs,
 };
 pub use drill::{DrillArgs, DrillChoice, DrillCommand, DrillName, WatchArgs};
+pub use encoding::EncodingArgs;
 pub use factors::{FactorsCommand, SetSecretArgs};
 pub use history::{EraseArgs, HistoryCommand, MoveHistoryArgs};
 pub use keys::{KeysCommand, RetireArgs, RotateCaArgs};

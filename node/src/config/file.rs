@@ -15,7 +15,7 @@ use super::{
 use crate::host::bounded_file;
 use crate::host::data_dir::DataDir;
 use passquorum_domain::types::time::Span;
-use passquorum_text::add_lookalike_hint;
+use passquorum_text::{DecodeTextError, TextEncoding, add_lookalike_hint, decode_toml};
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -38,7 +38,7 @@ pub enum ConfigFileError {
     #[error("{0} does not exist; create a node with `passquorum init` or `passquorum join`")]
     NotFound(PathBuf),
     #[error("{path}: {reason}")]
-    NotText { path: PathBuf, reason: passquorum_text::DecodeTextError },
+    NotText { path: PathBuf, reason: DecodeTextError },
     #[error("{path}: {source}")]
     Unreadable { path: PathBuf, source: std::io::Error },
     #[error("{path} is not valid TOML: {message}")]
@@ -66,13 +66,13 @@ fn format_problems(problems: &[KeyProblem]) -> String {
 
 pub fn load(data: &DataDir) -> Result<NodeConfig, ConfigFileError> {
     let path = data.config_file();
-    let bytes = bounded_file::read(&path).map_err(|source| match source.kind() {
+    let bytes = bounded_file::read_settings(&path).map_err(|source| match source.kind() {
         std::io::ErrorKind::NotFound => ConfigFileError::NotFound(path.clone()),
         _ => ConfigFileError::Unreadable { path: path.clone(), source },
     })?;
-    let decoded =
-        passquorum_text::decode(&bytes).map_err(|reason| ConfigFileError::NotText { path, reason })?;
-    from_toml(data, &decoded.text)
+    let text = decode_toml(&bytes, TextEncoding::default())
+        .map_err(|reason| ConfigFileError::NotText { path, reason })?;
+    from_toml(data, &text)
 }
 
 pub(crate) fn from_toml(data: &DataDir, text: &str) -> Result<NodeConfig, ConfigFileError> {

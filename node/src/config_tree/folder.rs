@@ -5,13 +5,11 @@ use super::{
     BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, LANGUAGES_FILE, PASSWORDS_FILE, TREE_FILE,
     WEBHOOKS_FILE,
 };
-use passquorum_text::{DecodeTextError, decode};
+use crate::host::bounded_file::MAX_SETTINGS_MIB;
+use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_toml};
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
-
-/// Bytes of all files together; far more than a configuration may have.
-const MAX_TREE_BYTES: u64 = 16 * 1024 * 1024;
 
 /// A folder cannot be written or read as a tree.
 #[derive(Debug, thiserror::Error)]
@@ -28,7 +26,7 @@ pub enum FolderError {
     #[error("{0} is too large to be a configuration; check that it is the right folder")]
     TooLarge(PathBuf),
     /// One of its files is no text.
-    #[error("{path}: {reason}")]
+    #[error("{path}: {reason}, {ENCODING_HINT}")]
     NotText {
         /// Which.
         path: PathBuf,
@@ -96,10 +94,14 @@ fn remove_empty_parents(folder: &Path, file: &Path) {
     parents.take_while(|parent| std::fs::remove_dir(parent).is_ok()).for_each(drop);
 }
 
-/// Reads a tree. `warn` is told what was left out or assumed.
-pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<ConfigTree, FolderError> {
+/// Reads a tree. `warn` is told what was left out.
+pub fn read(
+    folder: &Path,
+    encoding: TextEncoding,
+    mut warn: impl FnMut(String),
+) -> Result<ConfigTree, FolderError> {
     let mut tree = BTreeMap::new();
-    let mut remaining = MAX_TREE_BYTES;
+    let mut remaining = MAX_SETTINGS_MIB << 20;
     let (names, mut ignored): (Vec<_>, Vec<_>) =
         list_files(folder)?.into_iter().partition(|name| is_toml(name));
     for name in names {
@@ -107,12 +109,8 @@ pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<ConfigTree, F
         let size = with_path(&path, std::fs::metadata(&path))?.len();
         remaining = remaining.checked_sub(size).ok_or_else(|| FolderError::TooLarge(folder.to_owned()))?;
         let bytes = with_path(&path, std::fs::read(&path))?;
-        // Editors and version control on Windows save the same lines otherwise.
-        let decoded = decode(&bytes).map_err(|reason| FolderError::NotText { path, reason })?;
-        if let Some(assumption) = decoded.encoding_warning() {
-            warn(format!("{name}: {assumption}"));
-        }
-        tree.insert(name, decoded.text);
+        let text = decode_toml(&bytes, encoding).map_err(|reason| FolderError::NotText { path, reason })?;
+        tree.insert(name, text);
     }
     if !tree.contains_key(TREE_FILE) {
         return Err(FolderError::NoTree(folder.to_owned()));
@@ -180,31 +178,10 @@ mod tests {
         assert!(dir.join("ci/lint.toml").exists() && !dir.join("mail.toml").exists());
         std::fs::remove_file(dir.join("ci/lint.toml")).unwrap();
         let mut warnings = Vec::new();
-        assert_eq!(read(&dir, |warning| warnings.push(warning)).unwrap(), next);
+        assert_eq!(read(&dir, TextEncoding::default(), |warning| warnings.push(warning)).unwrap(), next);
         assert_eq!(warnings, ["ignored, because the name does not end with .toml: README.md"]);
         assert!(!dir.join("policies/a").exists());
         assert!(dir.join(".git/x.toml").exists() && dir.join("README.md").exists());
-    }
-
-    #[test]
-    fn a_tree_is_the_same_with_the_line_ends_and_encodings_of_other_systems() {
-        let folder = tempfile::tempdir().unwrap();
-        let text = "name = 'Größe'\nmany = \'\'\'\none\ntwo\n\'\'\'\n";
-        let tree = ConfigTree([(TREE_FILE.to_owned(), text.to_owned())].into());
-        write(folder.path(), &tree).unwrap();
-        let windows = text.replace('\n', "\r\n");
-        let utf16 = format!("\u{feff}{windows}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for bytes in [windows.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16] {
-            std::fs::write(folder.path().join(TREE_FILE), bytes).unwrap();
-            assert_eq!(read(folder.path(), drop).unwrap(), tree);
-        }
-        std::fs::write(folder.path().join(TREE_FILE), "one = \0 1").unwrap();
-        assert!(
-            read(folder.path(), drop)
-                .unwrap_err()
-                .to_string()
-                .contains("tree.toml: line 1 contains a NUL byte")
-        );
     }
 
     #[test]
@@ -212,7 +189,10 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("other.toml"), "").unwrap();
         assert_matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::NotEmpty(_)));
-        assert_matches!(read(folder.path(), drop), Err(FolderError::NoTree(_)));
-        assert_matches!(read(&folder.path().join("none"), drop), Err(FolderError::Io { .. }));
+        assert_matches!(read(folder.path(), TextEncoding::default(), drop), Err(FolderError::NoTree(_)));
+        assert_matches!(
+            read(&folder.path().join("none"), TextEncoding::default(), drop),
+            Err(FolderError::Io { .. })
+        );
     }
 }

@@ -4,8 +4,14 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-/// For settings, certificates, keys and secrets.
+/// For certificates, keys and secrets.
 const DEFAULT_MAX_MIB: u64 = 16;
+/// Three times the largest configuration. Parsing TOML can take over 200 times the size of its text.
+pub(crate) const MAX_SETTINGS_MIB: u64 = 3;
+
+pub(crate) fn read_settings(path: &Path) -> io::Result<Vec<u8>> {
+    read_limited(File::open(path)?, MAX_SETTINGS_MIB)
+}
 
 pub(crate) fn read(path: &Path) -> io::Result<Vec<u8>> {
     read_file(File::open(path)?)

@@ -2,7 +2,7 @@
 
 use super::bounded_file;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_text::{DecodeTextError, decode};
+use passquorum_text::{DecodeTextError, TextEncoding, decode_as};
 use secrecy::SecretString;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -59,7 +59,24 @@ pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
 
 /// The secret in a file: its first line, without byte order mark and line end.
 pub fn first_line(bytes: &[u8]) -> Result<SecretString, DecodeTextError> {
-    let text = Zeroizing::new(decode(bytes)?.text);
+    first_line_as(bytes, TextEncoding::default())
+}
+
+/// The same for a passphrase that opens a file. Backups exist whose passphrase was read as Windows-1252, or as UTF-16
+/// without a byte order mark. A wrong reading opens nothing, so it does no harm.
+pub fn passphrase(bytes: &[u8]) -> Result<SecretString, DecodeTextError> {
+    first_line(bytes).or_else(|error| {
+        let encoding = match bytes.iter().position(|byte| *byte == 0) {
+            None => TextEncoding::WINDOWS_1252,
+            Some(index) if index % 2 == 1 => TextEncoding::UTF_16LE,
+            Some(_) => TextEncoding::UTF_16BE,
+        };
+        first_line_as(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), encoding).map_err(|_| error)
+    })
+}
+
+pub fn first_line_as(bytes: &[u8], encoding: TextEncoding) -> Result<SecretString, DecodeTextError> {
+    let text = Zeroizing::new(decode_as(bytes, encoding)?);
     Ok(SecretString::from(text.split('\n').next().unwrap_or_default()))
 }
 

@@ -230,7 +230,7 @@ impl CertificateFileContents {
             label: format!("the site key {}", files.key.display()),
             message,
         };
-        let password = secret_file::first_line(&self.password)
+        let password = secret_file::passphrase(&self.password)
             .map_err(|error| bad_key(format!("site.key_password_file: {error}")))?;
         match Pkcs12::open(&self.key, password.expose_secret()).map_err(|error| bad_key(error.to_string()))? {
             Some(archive) if self.chain == *self.key => {

@@ -21,7 +21,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::configuration::bundles;
 use passquorum_sites_engine::error::AppError;
-use passquorum_text::decode;
+use passquorum_text::{TextEncoding, decode_toml};
 use std::collections::BTreeSet;
 
 const FILE_FIELD: &str = "bundle";
@@ -95,15 +95,13 @@ fn read_bundle(context: &AdminContext, fields: &mut FormReader) -> Option<Signed
     let trust = fields.text(TRUST_FIELD);
     let trusted = if trust.is_empty() { Ok(None) } else { trust.parse().map(Some) };
     let trusted = trusted.map_err(|error| fields.add_problem(TRUST_FIELD, &format!("{error}"))).ok()?;
-    let upload = STANDARD
-        .decode(fields.text(FILE_FIELD))
-        .ok()
-        .and_then(|upload| decode(&upload).ok())
-        .map(|upload| upload.text);
-    let Some(text) = upload.filter(|text| !text.is_empty()) else {
+    let upload = STANDARD.decode(fields.text(FILE_FIELD)).unwrap_or_default();
+    if upload.is_empty() {
         fields.add_problem(FILE_FIELD, "choose a workflow file");
         return None;
-    };
+    }
+    let text = decode_toml(&upload, TextEncoding::default());
+    let text = text.map_err(|error| fields.add_problem(FILE_FIELD, &error.to_string())).ok()?;
     let refuse = |error: BundleError| {
         let field = if matches!(error, BundleError::UntrustedSigner(_)) { TRUST_FIELD } else { FILE_FIELD };
         fields.add_problem(field, &error.to_string());

@@ -1,15 +1,20 @@
 //! Rewrites what drawing programs put into an SVG file and the realm's check refuses. The result is still checked.
 
+use passquorum_text::{DecodeTextError, decode};
+
 /// An SVG file in UTF-8 without CDATA sections, processing instructions and a document type. Any other picture stays as it is.
-pub fn normalize(image: Vec<u8>) -> Vec<u8> {
-    let is_raster = image.starts_with(b"\x89PNG") || image.starts_with(b"\xff\xd8\xff");
-    let Some(decoded) = passquorum_text::decode(&image).ok().filter(|_| !is_raster) else { return image };
+pub fn normalize(image: Vec<u8>) -> Result<Vec<u8>, DecodeTextError> {
+    let decoded = match decode(&image) {
+        Ok(text) => text,
+        Err(error) if image.trim_ascii_start().starts_with(b"<") => return Err(error),
+        Err(_) => return Ok(image),
+    };
     let has_declaration =
         |text: &str| ["<![CDATA[", "<?", "<!DOCTYPE"].iter().any(|start| text.contains(start));
     if std::str::from_utf8(&image).is_ok_and(|text| !has_declaration(text)) {
-        return image;
+        return Ok(image);
     }
-    let mut rest = &*decoded.text;
+    let mut rest = decoded.as_str();
     let mut output = String::new();
     while let Some((before, tag)) = rest.split_once('<') {
         output.push_str(before);
@@ -17,7 +22,7 @@ pub fn normalize(image: Vec<u8>) -> Vec<u8> {
             output.push('<');
             // Nothing later can end what this begins.
             if tag.starts_with('?') || tag.starts_with("![CDATA[") || tag.starts_with("!DOCTYPE") {
-                return (output + tag).into_bytes();
+                return Ok((output + tag).into_bytes());
             }
             rest = tag;
             continue;
@@ -25,7 +30,7 @@ pub fn normalize(image: Vec<u8>) -> Vec<u8> {
         output.push_str(&text);
         rest = after;
     }
-    (output + rest).into_bytes()
+    Ok((output + rest).into_bytes())
 }
 
 /// Whether it has the parts for editing in Illustrator, which the realm's check refuses.

@@ -11,6 +11,13 @@ use std::assert_matches;
 use std::time::Duration;
 
 #[test]
+fn a_code_page_is_refused_except_in_a_comment() {
+    assert!(ClientSettings::from_bytes(b"SeparateTile = true # f\xfcr alle").is_ok());
+    let error = ClientSettings::from_bytes(b"\nLogFolder = 'f\xfcr'").unwrap_err().to_string();
+    assert!(error.contains("line 2 is not UTF-8"), "{error}");
+}
+
+#[test]
 fn each_value_is_read_from_a_file_that_powershell_wrote() {
     let text = "CredentialProviderGuid = '{00112233-4455-6677-8899-AABBCCDDEEFF}'\r\nSeparateTile = true\r\n\
                 RefreshIntervalMinutes = 60\r\nDesktopShortcut = 1\r\nStartMenuShortcut = true\r\n\

@@ -79,6 +79,7 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
         ("on one line", pem.replace('\n', "").into_bytes()),
         ("joined without a line end", pem.replace("-----\n-----", "----------").into_bytes()),
         ("indented, with remarks", format!("Ours:\n  {}", pem.replace('\n', "\n  ")).into_bytes()),
+        ("with remarks in a code page", [b"F\xfcr uns:\n", pem.as_bytes()].concat()),
         ("out of JSON", pem.replace('\n', "\\n").into_bytes()),
         ("DER, one after the other", [issued.site.clone(), issued.ca_certificate.clone()].concat()),
         ("PKCS#7", chain.clone()),
@@ -137,7 +138,7 @@ fn a_file_without_an_intact_certificate_is_refused_with_the_cause() {
         (b"", ParseCertificateError::None),
         (b"passwords and such", ParseCertificateError::None),
         (&store, ParseCertificateError::KeyStore),
-        (b"PK\x03\x04", ParseCertificateError::NotText(DecodeTextError::Archive("ZIP (or Excel)"))),
+        (b"PK\x03\x04\0", ParseCertificateError::NotText(DecodeTextError::Nul { line: 1 })),
     ] {
         assert_eq!(CertificateFile::parse(bytes), Err(error));
     }

@@ -5,12 +5,12 @@ use super::{
     BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, parse_hash_line,
 };
 use passquorum_domain::authentication::secret::Password;
-use passquorum_text::to_typed_form;
+use passquorum_text::{ENCODING_HINT, to_typed_form};
 use std::path::Path;
 
 /// How many lines are used to detect the form.
 const FORMAT_DETECTION_LINES: usize = 1000;
-/// One line in this many may be invalid, because every list contains some odd lines.
+/// One line in this many may be too long, because every list contains some odd lines.
 const LINES_PER_INVALID_LINE: usize = 100;
 const PREVIEW_LINES: usize = 3;
 
@@ -19,8 +19,6 @@ const HASH_LIST_ERROR: &str = "this is a list of hashes; leave --words out";
 const WEB_PAGE_ERROR: &str = "this is a web page, not a list; download the file itself";
 const LINE_LENGTH_ERROR: &str =
     "this line, like many others, is longer than any password; use a list with one password on each line";
-const ENCODING_ERROR: &str =
-    "this line, like many others, is neither UTF-8 nor Windows-1252; save the list as UTF-8";
 
 /// A part of a fuzz target: finds the form of a list. Most lines then have a password.
 #[cfg(any(test, fuzzing))]
@@ -38,8 +36,8 @@ struct WordListReader {
     sample: HashSample,
     lines: usize,
     skipped_lines: usize,
-    /// The first line that is not a password, and why.
-    first_skipped: Option<(usize, &'static str)>,
+    /// The first line that is too long for a password.
+    first_skipped: Option<usize>,
     /// Lines that have columns, but not those of the other lines.
     irregular_lines: usize,
     notes: Vec<String>,
@@ -65,9 +63,9 @@ impl WordListReader {
         }
     }
 
-    fn skip_line(&mut self, line: usize, reason: &'static str) {
+    fn skip_line(&mut self, line: usize) {
         self.skipped_lines = self.skipped_lines.saturating_add(1);
-        self.first_skipped.get_or_insert((line, reason));
+        self.first_skipped.get_or_insert(line);
     }
 }
 
@@ -75,24 +73,23 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
     let mut reader = WordListReader::default();
     let mut first_lines = Vec::new();
     let mut format = None;
-    let mut first_windows_line = None;
+    let mut first_undecoded = None;
+    let mut undecoded_lines = 0_u64;
     while let Some(line) = source.next_line()? {
-        let text = line.text();
-        let is_windows_text = text.is_some() && str::from_utf8(line.as_bytes()).is_err();
-        if text.as_deref() == Some("") {
+        if line.as_bytes().is_empty() {
             continue;
         }
         reader.lines = reader.lines.saturating_add(1);
-        match (text, format) {
-            (None, _) => reader.skip_line(source.lines.line_number(), ENCODING_ERROR),
-            (Some(text), _) if text.chars().count() > Password::MAX_LEN => {
-                reader.skip_line(source.lines.line_number(), LINE_LENGTH_ERROR);
+        match (line.text(), format) {
+            (Err(error), _) => {
+                first_undecoded.get_or_insert(error);
+                undecoded_lines += 1;
             }
-            (Some(text), Some(format)) => reader.add_line(&text, format),
-            (Some(text), None) => first_lines.push(text.into_owned()),
-        }
-        if is_windows_text {
-            first_windows_line.get_or_insert(source.lines.line_number());
+            (Ok(text), _) if text.chars().count() > Password::MAX_LEN => {
+                reader.skip_line(source.lines.line_number())
+            }
+            (Ok(text), Some(format)) => reader.add_line(&text, format),
+            (Ok(text), None) => first_lines.push(text.into_owned()),
         }
         if first_lines.len() == FORMAT_DETECTION_LINES {
             format = Some(read_first_lines(source, &mut reader, std::mem::take(&mut first_lines))?);
@@ -101,19 +98,25 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
     if format.is_none() {
         read_first_lines(source, &mut reader, first_lines)?;
     }
-    if let Some((line, reason)) = reader
+    if let Some(line) = reader
         .first_skipped
         .filter(|_| reader.skipped_lines.saturating_mul(LINES_PER_INVALID_LINE) > reader.lines)
     {
-        return Err(source.line_error_at(line, reason));
+        return Err(source.line_error_at(line, LINE_LENGTH_ERROR));
     }
     let WordListReader { mut keys, sample, skipped_lines, irregular_lines, mut notes, .. } = reader;
     if irregular_lines > 0 {
         notes.push(format!("warning: the columns differ in {irregular_lines} of the lines, so each of these was read as one password; save the passwords alone, one on each line"));
     }
-    notes.extend(first_windows_line.map(|line| {
-        format!("warning: line {line} is not UTF-8 and was read as Windows-1252; if the list has another code page, save it as UTF-8")
-    }));
+    if let Some(reason) = first_undecoded {
+        if keys.is_empty() {
+            return Err(BuildError::NotText { path: source.path.clone(), reason });
+        }
+        let name = source.path.display();
+        notes.push(format!(
+            "warning: skipped {undecoded_lines} of the lines of {name}: {reason}, {ENCODING_HINT}"
+        ));
+    }
     if keys.is_empty() {
         return Ok(None);
     }

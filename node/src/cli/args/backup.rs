@@ -175,6 +175,8 @@ pub struct ImportArgs {
     pub output: OutputArgs,
     /// A JSON file of `config export`.
     pub file: Option<PathBuf>,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// A file of `config export --portable`.
     #[arg(long, value_name = "FILE")]
     pub portable: Option<PathBuf>,

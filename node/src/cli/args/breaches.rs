@@ -19,6 +19,8 @@ pub enum BreachesCommand {
 pub struct BuildArgs {
     /// The list: HASH:COUNT on each line, sorted by hash, SHA-1 or NTLM, as Have I Been Pwned publishes it.
     pub list: PathBuf,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// The file to write; an existing file is replaced once the new one is complete.
     #[arg(long = "out", alias = "to", value_name = "FILE")]
     pub to: PathBuf,
@@ -48,6 +50,8 @@ pub struct CheckBreachesArgs {
     /// The export: NAME:NTHASH or NAME:ID:LMHASH:NTHASH on each line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub hashes: PathBuf,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// Print the result as JSON.
     #[arg(long)]
     pub json: bool,

@@ -29,6 +29,8 @@ pub struct TreeArgs {
     /// Instead of a tree, a JSON file with only what is to change, as PATCH /api/v1/config takes it. It fits any realm.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["tree", "only", "keep"])]
     pub patch: Option<PathBuf>,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// Take only this part, such as policies/finance or mail.toml, and match its objects by id or name. The tree may be another
     /// realm's. May be repeated.
     #[arg(long, value_name = "PART")]

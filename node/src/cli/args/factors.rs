@@ -31,6 +31,8 @@ pub struct SetSecretArgs {
     /// Add or replace this service with its settings from a file in the form of factors.toml.
     #[arg(long, value_name = "FILE")]
     pub from: Option<PathBuf>,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// A file with the secret in its first line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub secret_file: PathBuf,

@@ -33,6 +33,8 @@ pub struct WhatIfArgs {
     pub output: OutputArgs,
     /// The folder that `config export --tree` wrote, with your edits.
     pub tree: PathBuf,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// The group; nested members count.
     #[arg(long, value_name = "DN")]
     pub group: String,

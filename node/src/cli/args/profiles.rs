@@ -83,9 +83,8 @@ pub struct ImportProfilesArgs {
     /// A CSV file or an Excel workbook with the columns user, question and answer, one answer on each line; `-` reads standard
     /// input. A question that is not in the policy's list becomes the user's own question.
     pub file: PathBuf,
-    /// The code page of a CSV file that is not Unicode, such as windows-1251 or shift_jis.
-    #[arg(long, value_name = "NAME")]
-    pub encoding: Option<String>,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// Replace existing profiles. Without this option, users who have one keep it.
     #[arg(long)]
     pub replace: bool,

@@ -29,6 +29,8 @@ pub struct DiagnoseArgs {
     /// A TOML file with the client's group policy settings, named as in ops/admx/prm_gina.admx. The options below override it.
     #[arg(long, value_name = "FILE")]
     pub settings: Option<PathBuf>,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// The Self-Service URL from group policy, which the client uses when it can read no service connection point.
     #[arg(long)]
     pub url: Option<String>,

@@ -51,6 +51,8 @@ pub struct ImportContactsArgs {
     /// A CSV or XLSX file with a column User name, Work email or Employee number, and a column Contact, Private email or Mobile;
     /// `-` reads standard input. Users whom it omits keep their contact, and an empty cell removes it.
     pub file: PathBuf,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// Only show what would change.
     #[arg(long)]
     pub dry_run: bool,

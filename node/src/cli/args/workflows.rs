@@ -44,6 +44,8 @@ pub struct ImportWorkflowsArgs {
     pub output: OutputArgs,
     /// The file that `policy workflow export` wrote.
     pub file: PathBuf,
+    #[command(flatten)]
+    pub text: super::EncodingArgs,
     /// The policy to import into. Workflows that it already has are replaced.
     #[arg(long, value_name = "NAME")]
     pub policy: String,

@@ -1,7 +1,7 @@
 //! `password breach`: builds and searches the file in which nodes look up breached passwords.
 
 use super::{CliError, CliExitCode, eprint_line, escape_controls, print_line, print_result, secret_input};
-use crate::breaches::{BreachFile, ListFormat, build, check_export};
+use crate::breaches::{BreachFile, ExportError, ListFormat, build, check_export};
 use crate::cli::args::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::BreachList as _;
@@ -30,7 +30,7 @@ fn build_list(args: &BuildArgs) -> Result<CliExitCode, CliError> {
             let _ = write!(stderr(), "\r\x1b[K{} of {} MiB", read / MIB, total / MIB);
         }
     };
-    let summary = build(&args.list, format, &output, &mut on_progress);
+    let summary = build(&args.list, args.text.encoding, format, &output, &mut on_progress);
     if show_progress {
         let _ = write!(stderr(), "\r\x1b[K");
     }
@@ -72,21 +72,20 @@ fn find_password(args: &FindArgs) -> Result<CliExitCode, CliError> {
 }
 
 fn check_hashes(
-    CheckBreachesArgs { file, hashes, json }: &CheckBreachesArgs,
+    CheckBreachesArgs { file, hashes, text, json }: &CheckBreachesArgs,
 ) -> Result<CliExitCode, CliError> {
     let list = BreachFile(file.clone());
-    let findings = if hashes.as_os_str() == "-" {
-        check_export(&list, stdin().lock())?
+    let (name, result) = if hashes.as_os_str() == "-" {
+        ("standard input".to_owned(), check_export(&list, stdin().lock(), text.encoding))
     } else {
         let export = File::open(hashes)
             .map_err(|error| CliError::usage(format!("--hashes {}: {error}", hashes.display())))?;
-        check_export(&list, BufReader::new(export))?
+        (hashes.display().to_string(), check_export(&list, BufReader::new(export), text.encoding))
     };
-    if findings.is_encoding_assumed {
-        eprint_line(
-            "warning: the export is not UTF-8 and was read as Windows-1252; if names look wrong, save it as UTF-8",
-        );
-    }
+    let findings = result.map_err(|error| match error {
+        ExportError::NotText(_) => CliError::failed(format!("{name}: {error}")),
+        other => other.into(),
+    })?;
     if *json {
         print_line(&serde_json::to_string(&findings)?)?;
     } else {

@@ -20,6 +20,7 @@ use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::Schedule;
+use passquorum_text::TextEncoding;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
@@ -50,8 +51,8 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
         ConfigCommand::Import(ImportArgs { output, portable: Some(file), open, plan, .. }) => {
             return portable::import(&output, &file, &open, plan).await;
         }
-        ConfigCommand::Import(ImportArgs { output, file: Some(file), plan, .. }) => {
-            return import(&output, &file, plan).await;
+        ConfigCommand::Import(ImportArgs { output, file: Some(file), text, plan, .. }) => {
+            return import(&output, &file, text.encoding, plan).await;
         }
         ConfigCommand::Import(_) => Err(CliError::usage("name a file")),
         ConfigCommand::Legacy(args) => legacy::run(&args),
@@ -131,10 +132,11 @@ fn with_realm_zone(config: &Value, key: &str, typed: &str) -> Option<String> {
 async fn import(
     output: &OutputArgs,
     file: &std::path::Path,
+    encoding: TextEncoding,
     plan_args: PlanArgs,
 ) -> Result<CliExitCode, CliError> {
     let name = file.display();
-    let text = input_file::read_text(file)?;
+    let text = input_file::read_json(file, encoding)?;
     let config: Value = serde_json::from_str(&text)
         .map_err(|error| CliError::usage(format!("{name} is not an exported configuration: {error}")))?;
     let revision = config.get("revision").and_then(Value::as_u64);

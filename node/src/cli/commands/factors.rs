@@ -13,6 +13,7 @@ use passquorum_domain::config::written::SafeDefaults;
 use passquorum_sites_engine::configuration::service_secrets::{
     SecretOwner, owners, placeholder, with_one_secret,
 };
+use passquorum_text::TextEncoding;
 use secrecy::ExposeSecret as _;
 use serde_json::Value;
 use std::path::Path;
@@ -106,12 +107,13 @@ fn copy_service(
 
 fn read_settings(
     file: &Path,
+    encoding: TextEncoding,
     config: &RealmConfig,
     defaults: Option<SafeDefaults>,
 ) -> Result<FactorSettings, CliError> {
     Ok(config_tree::factors_from_text(
         &file.display().to_string(),
-        super::input_file::read_text(file)?,
+        super::input_file::read_toml(file, encoding)?,
         config,
         defaults,
     )?)
@@ -123,7 +125,11 @@ async fn set_secret(args: &SetSecretArgs) -> Result<(), CliError> {
     let mut settings = config.general.factors.clone();
     if let Some(file) = &args.from {
         let defaults = super::safe_defaults::fetch(&client).await?;
-        copy_service(&mut settings, read_settings(file, &config, defaults)?, &args.service)?;
+        copy_service(
+            &mut settings,
+            read_settings(file, args.text.encoding, &config, defaults)?,
+            &args.service,
+        )?;
     }
     let (path, _) = find_service(&mut settings, &args.service, "the realm")?;
     let secret = secret_input::read_from(&args.secret_file, "The secret, then Enter (it is not shown):")?;

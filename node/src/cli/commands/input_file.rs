@@ -1,19 +1,17 @@
-//! Reads files that operators pass to a command: text in any common encoding, and certificates in any common form.
+//! Reads files that operators pass to a command: tables, settings and certificates.
 
 use super::{CliError, eprint_line, escape_controls};
 use crate::cli::args::Clearable;
 use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
-use passquorum_text::{CertificateFile, decode};
+use passquorum_text::{
+    CertificateFile, DecodeTextError, ENCODING_HINT, TextEncoding, decode_as, decode_toml,
+};
 use std::fs::File;
 use std::io::stdin;
 use std::os::fd::AsFd as _;
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
-
-fn read_bytes(file: &Path) -> Result<Vec<u8>, CliError> {
-    bounded_file::read(file).map_err(|error| CliError::usage(format!("{}: {error}", file.display())))
-}
 
 /// The name and the bytes of a table, which are wiped afterwards. `-` is standard input.
 pub(super) fn read_table(file: &Path, max_mib: u64) -> Result<(String, Zeroizing<Vec<u8>>), CliError> {
@@ -26,24 +24,36 @@ pub(super) fn read_table(file: &Path, max_mib: u64) -> Result<(String, Zeroizing
     Ok((name, content))
 }
 
-pub(super) fn read_text(file: &Path) -> Result<String, CliError> {
-    let decoded = decode(&read_bytes(file)?)
-        .map_err(|error| CliError::usage(format!("{}: {error}", file.display())))?;
-    if let Some(assumption) = decoded.encoding_warning() {
-        eprint_line(&format!("warning: {}: {assumption}", file.display()));
-    }
-    Ok(decoded.text)
+pub(super) fn read_json(file: &Path, encoding: TextEncoding) -> Result<String, CliError> {
+    read_settings(file, |bytes| decode_as(bytes, encoding))
 }
 
-pub(super) fn read_tree(folder: &Path) -> Result<ConfigTree, CliError> {
-    Ok(folder::read(folder, |warning| eprint_line(&format!("warning: {}", escape_controls(&warning))))?)
+pub(super) fn read_toml(file: &Path, encoding: TextEncoding) -> Result<String, CliError> {
+    read_settings(file, |bytes| decode_toml(bytes, encoding))
+}
+
+fn read_settings(
+    file: &Path,
+    decode: impl Fn(&[u8]) -> Result<String, DecodeTextError>,
+) -> Result<String, CliError> {
+    let name = file.display();
+    let bytes =
+        bounded_file::read_settings(file).map_err(|error| CliError::usage(format!("{name}: {error}")))?;
+    decode(&bytes).map_err(|error| CliError::usage(format!("{name}: {error}, {ENCODING_HINT}")))
+}
+
+pub(super) fn read_tree(folder: &Path, encoding: TextEncoding) -> Result<ConfigTree, CliError> {
+    Ok(folder::read(folder, encoding, |warning| {
+        eprint_line(&format!("warning: {}", escape_controls(&warning)))
+    })?)
 }
 
 /// The certificates of a file as PEM. A private key in the file is ignored, and the operator gets a warning.
 pub(super) fn read_ca_certificates(file: &Path) -> Result<String, CliError> {
     let name = file.display();
-    let certificates = CertificateFile::parse(&read_bytes(file)?)
-        .map_err(|error| CliError::usage(format!("{name}: {error}")))?;
+    let bytes = bounded_file::read(file).map_err(|error| CliError::usage(format!("{name}: {error}")))?;
+    let certificates =
+        CertificateFile::parse(&bytes).map_err(|error| CliError::usage(format!("{name}: {error}")))?;
     if certificates.had_key {
         eprint_line(&format!(
             "{name} also contains a private key; only its certificates were used. Keep the key only where it is needed."
@@ -73,9 +83,5 @@ mod tests {
         };
         assert!(refused(b"").ends_with("it contains no certificate"));
         assert!(refused(b"-----BEGIN CERTIFICATE-----\nMII").contains("in line 1 is damaged or cut off"));
-        std::fs::write(&file, b"\xff\xfea\0").unwrap();
-        assert_eq!(read_text(&file).unwrap(), "a");
-        std::fs::write(&file, b"\x1f\x8b").unwrap();
-        assert!(read_text(&file).unwrap_err().message.ends_with("this is a gzip file; unpack it first"));
     }
 }

@@ -71,7 +71,7 @@ fn candidate_secrets(
 ) -> Result<Vec<RecipientSecret>, CliError> {
     if let Some(path) = &args.key {
         let content = crate::host::secret_file::read(path)?;
-        let text = passquorum_text::decode(&content).map(|decoded| Zeroizing::new(decoded.text));
+        let text = passquorum_text::decode(&content).map(Zeroizing::new);
         let key = text.ok().and_then(|text| RecipientSecret::from_key_text(&text));
         return key.map(|key| vec![key]).ok_or_else(|| {
             CliError::usage(format!("{} is not a key file of `passquorum backup keygen`", path.display()))

@@ -53,12 +53,12 @@ pub(super) async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Resul
     )
 }
 
-async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), CliError> {
+async fn what_if(WhatIfArgs { output, tree, text, group }: &WhatIfArgs) -> Result<(), CliError> {
     let group =
         DistinguishedName::parse(group).map_err(|error| CliError::usage(format!("--group: {error}")))?;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let current: RealmConfig = client.get("/api/v1/config").await?;
-    let config = super::input_file::read_tree(tree)?
+    let config = super::input_file::read_tree(tree, text.encoding)?
         .parse(&current, super::safe_defaults::fetch(&client).await?)?
         .config;
     let response =

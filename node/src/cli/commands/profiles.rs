@@ -1,7 +1,6 @@
 //! The commands of `user` for many profiles at once. The node does the work, and this command shows the progress.
 
 mod answers_file;
-mod code_page;
 
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
@@ -75,7 +74,7 @@ pub(super) async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
 }
 
 pub(super) async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
-    let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
+    let answers = answers_file::read(&args.file, args.text.encoding)?;
     // The node gives these warnings too, but knows neither the lines nor the whole file.
     answers.warnings.iter().for_each(|warning| eprint_line(&format!("warning: {warning}")));
     answers.errors.iter().for_each(|error| eprint_line(error));

@@ -3,7 +3,7 @@
 
 use super::{CliError, eprint_line};
 use crate::host::secret_file;
-use passquorum_text::{decode, decode_as, lookalike_forms, read_raw_line};
+use passquorum_text::{TextEncoding, decode, lookalike_forms, read_raw_line};
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
 use secrecy::{ExposeSecret as _, SecretString};
 use std::io::{IsTerminal as _, Read as _, Stdin};
@@ -57,24 +57,22 @@ fn print_warning(bytes: &[u8], name: &str) {
 
 /// A secret is never shown, so nobody would see these mistakes.
 fn find_warning(bytes: &[u8]) -> Option<&'static str> {
-    let decoded = decode(bytes).ok()?;
-    let encoding_warning = decoded.encoding_warning();
-    let text = Zeroizing::new(decoded.text);
+    let text = Zeroizing::new(decode(bytes).ok()?);
     match text.lines().next().unwrap_or_default() {
         "" => Some("its first line is empty, and only that line is read"),
         line if line.trim() != line => {
             Some("its first line begins or ends with a space; remove it unless it is part of the secret")
         }
-        _ => encoding_warning,
+        _ => None,
     }
 }
 
 fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, CliError> {
     let legacy = std::str::from_utf8(bytes).ok().map(|text| text.lines().next().unwrap_or_default());
     let legacy = legacy.map(SecretString::from);
-    let current = match (parse_secret(bytes, name), &legacy) {
+    let current = match (secret_file::passphrase(bytes), &legacy) {
         (Err(_), Some(legacy)) => legacy.clone(),
-        (current, _) => current?,
+        (current, _) => current.map_err(|error| CliError::usage(format!("{name}: {error}")))?,
     };
     // The passphrase is typed now, but may have come from a file with a byte order mark then.
     let with_bom = SecretString::from(format!("\u{feff}{}", current.expose_secret()));
@@ -82,8 +80,8 @@ fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, Cl
     // `echo words > file` in cmd.exe writes the space too.
     let with_space = SecretString::from(format!("{} ", trimmed.expose_secret()));
     let lookalikes = lookalike_forms(trimmed.expose_secret()).map(SecretString::from);
-    let cp850 = decode_as(bytes, "cp850").ok().map(Zeroizing::new).filter(|_| legacy.is_none());
-    let cp850 = cp850.map(|text| SecretString::from(text.lines().next().unwrap_or_default().trim()));
+    let cp850 = secret_file::first_line_as(bytes, TextEncoding::Cp850).ok().filter(|_| legacy.is_none());
+    let cp850 = cp850.map(|line| SecretString::from(line.expose_secret().trim()));
     let mut variants = vec![current];
     for other in legacy.into_iter().chain([with_bom, trimmed, with_space]).chain(lookalikes).chain(cp850) {
         if variants.iter().all(|variant| variant.expose_secret() != other.expose_secret()) {
@@ -172,13 +170,27 @@ mod tests {
             PHRASE.as_bytes(),
             format!("\u{feff}{PHRASE}\r\n").as_bytes(),
             format!("{PHRASE}\nof the backup\n").as_bytes(),
-            b"gr\xf6\xdfe und pferd\r",
             &utf16,
         ] {
             assert_eq!(parse_secret(bytes, "f").unwrap().expose_secret(), PHRASE);
             assert_eq!(readings(bytes)[0], PHRASE);
         }
-        assert!(parse_secret(b"\x1f\x8b", "f").unwrap_err().message.starts_with("f: this is a gzip file"));
+    }
+
+    #[test]
+    fn a_code_page_opens_a_file_but_gives_no_new_secret() {
+        let wide = |pair: fn(u16) -> [u8; 2]| PHRASE.encode_utf16().flat_map(pair).collect::<Vec<_>>();
+        for bytes in [
+            b"gr\xf6\xdfe und pferd\r".to_vec(),
+            b"\xef\xbb\xbfgr\xf6\xdfe und pferd".to_vec(),
+            b"gr\x94\xe1e und pferd \r\n".to_vec(),
+            wide(u16::to_le_bytes),
+            wide(u16::to_be_bytes),
+        ] {
+            assert!(readings(&bytes).contains(&PHRASE.to_owned()), "{bytes:?}");
+            let message = parse_secret(&bytes, "f").unwrap_err().message;
+            assert!(message.starts_with("f: line 1 ") && message.ends_with("as UTF-8"), "{message}");
+        }
     }
 
     #[test]
@@ -192,14 +204,12 @@ mod tests {
         let decomposed = PHRASE.replace('ö', "o\u{308}");
         assert!(readings(PHRASE.as_bytes()).contains(&decomposed));
         assert!(readings(decomposed.as_bytes()).contains(&PHRASE.to_owned()));
-        assert!(readings(b"gr\x94\xe1e und pferd \r\n").contains(&PHRASE.to_owned()));
     }
 
     #[test]
     fn an_unseen_mistake_in_a_secret_gets_a_warning() {
         assert!(find_warning(b"\r\na b").unwrap().contains("empty"));
         assert!(find_warning(b"a b \r\n").unwrap().contains("space"));
-        assert!(find_warning(b"gr\x94\xe1e").unwrap().contains("Windows-1252"));
         assert_eq!(find_warning(b"a b\r\n\r\n"), None);
     }
 
@@ -214,6 +224,6 @@ mod tests {
         assert_eq!(readings(format!("{with_bom}\r\n").as_bytes())[..2], [PHRASE, &with_bom]);
         assert_eq!(readings(b"a b\rc")[..2], ["a b", "a b\rc"]);
         assert_eq!(readings(b"a\0b\0c\0\n\0")[..2], ["abc", "a\0b\0c\0"]);
-        assert_eq!(readings(b"an odd one\0\n")[0], "an odd one\0", "no text is read like this today");
+        assert!(readings(b"an odd one\0\n").contains(&"an odd one\0".to_owned()));
     }
 }

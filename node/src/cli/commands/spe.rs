@@ -60,7 +60,7 @@ fn print_report(report: &DiagnosisReport, json: bool) -> Result<(), CliError> {
 
 fn client_settings(args: &DiagnoseArgs) -> Result<ClientSettings, CliError> {
     let mut settings = match &args.settings {
-        Some(file) => ClientSettings::parse_for_routing(&input_file::read_text(file)?)
+        Some(file) => ClientSettings::parse_for_routing(&input_file::read_toml(file, args.text.encoding)?)
             .map_err(|error: ClientSettingsError| CliError::usage(format!("{}: {error}", file.display())))?,
         None => ClientSettings::default(),
     };

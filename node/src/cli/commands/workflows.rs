@@ -69,7 +69,7 @@ fn find_workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, Cl
 }
 
 async fn import(args: &ImportWorkflowsArgs) -> Result<CliExitCode, CliError> {
-    let text = input_file::read_text(&args.file)?;
+    let text = input_file::read_toml(&args.file, args.text.encoding)?;
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let policy = fetch_policy(&client, &args.policy).await?;
     let request = json!({ "policy": policy.id, "bundle": text, "trust": args.trust });

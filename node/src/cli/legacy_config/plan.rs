@@ -9,6 +9,7 @@ use super::{LegacyInventory, LegacySetting};
 use crate::config::HostPort;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_text::TextEncoding;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,11 +49,14 @@ pub struct ImportPlan {
 
 impl ImportPlan {
     /// Reads files, each given by name and content.
-    pub fn from_files(files: &[(String, Vec<u8>)]) -> Result<Self, (String, XmlReadError)> {
+    pub fn from_files(
+        files: &[(String, Vec<u8>)],
+        encoding: TextEncoding,
+    ) -> Result<Self, (String, XmlReadError)> {
         let mut plan = Self::default();
         let mut attribute = None;
         for (file, bytes) in files {
-            let elements = reader::parse_elements(bytes).map_err(|error| (file.clone(), error))?;
+            let elements = reader::parse_elements(bytes, encoding).map_err(|error| (file.clone(), error))?;
             plan.add_file(file, &elements, &mut attribute);
         }
         if let Some(attribute) = attribute {

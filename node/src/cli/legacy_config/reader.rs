@@ -1,6 +1,7 @@
 //! Reads XML into elements within limits: [`MAX_FILE_BYTES`], [`MAX_NODES`], [`MAX_DEPTH`]. Document types are refused, so
 //! a file can neither define entities nor fetch anything.
 
+use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_as};
 use roxmltree::{Document, Node, ParsingOptions};
 use std::collections::BTreeMap;
 
@@ -8,6 +9,8 @@ use std::collections::BTreeMap;
 pub(crate) const MAX_FILE_BYTES: usize = 64 << 20;
 /// The most elements and texts in a file.
 const MAX_NODES: u32 = 200_000;
+/// The most `<` and `=` in a file. The parser reserves memory for each of them before it counts elements.
+const MAX_MARKS: usize = 1_000_000;
 /// The deepest nesting of elements.
 const MAX_DEPTH: usize = 32;
 /// Longer names are cut, which also limits the length of a path.
@@ -19,12 +22,16 @@ pub enum XmlReadError {
     #[error("it is larger than {} MiB; check that it is the right file", MAX_FILE_BYTES >> 20)]
     TooLarge,
     #[error(
-        "it is not text: it is encrypted, or not a configuration. An export is encrypted with the password that was shown with it, \
+        "{0}. It may also be encrypted. An export is encrypted with the password that was shown with it, \
          and files of versions from 5.10 on with the service account; neither form is documented, so they cannot be opened \
          here. Write down what the old Admin site shows and enter it with `passquorum connection set` and \
          `passquorum policy add`"
     )]
-    NotText,
+    NotText(DecodeTextError),
+    #[error("{0}, {ENCODING_HINT}")]
+    Encoding(DecodeTextError),
+    #[error("it has more than {MAX_MARKS} tags and attributes; check that it is the right file")]
+    TooManyMarks,
     /// It is text, but not XML.
     #[error("it is not valid XML: {0}. Name the file Local.storage or Shared.storage of the old server")]
     NotXml(String),
@@ -46,11 +53,17 @@ pub(super) struct XmlElement {
     pub(super) is_container: bool,
 }
 
-pub(super) fn parse_elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadError> {
+pub(super) fn parse_elements(bytes: &[u8], encoding: TextEncoding) -> Result<Vec<XmlElement>, XmlReadError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(XmlReadError::TooLarge);
     }
-    let text = passquorum_text::decode(bytes).map_err(|_| XmlReadError::NotText)?.text;
+    let text = decode_as(bytes, encoding).map_err(|error| match error {
+        DecodeTextError::Nul { .. } => XmlReadError::NotText(error),
+        DecodeTextError::Invalid { .. } => XmlReadError::Encoding(error),
+    })?;
+    if text.matches(['<', '=']).count() > MAX_MARKS {
+        return Err(XmlReadError::TooManyMarks);
+    }
     let options = ParsingOptions { allow_dtd: false, nodes_limit: MAX_NODES, ..ParsingOptions::default() };
     let document = Document::parse_with_options(&text, options)
         .map_err(|error| XmlReadError::NotXml(error.to_string().escape_debug().to_string()))?;
@@ -107,7 +120,9 @@ mod tests {
     #[test]
     fn truncated_tags_keep_distinct_paths() {
         let tag = "x".repeat(MAX_NAME_LEN);
-        let elements = parse_elements(format!("<list><{tag}a/><{tag}b/></list>").as_bytes()).unwrap();
+        let elements =
+            parse_elements(format!("<list><{tag}a/><{tag}b/></list>").as_bytes(), TextEncoding::default())
+                .unwrap();
         assert_eq!(elements[1].path, format!("/list/{tag}"));
         assert_eq!(elements[2].path, format!("/list/{tag}[2]"));
     }

@@ -44,9 +44,7 @@ pub(super) async fn resolve_routes(
 async fn fetch_script(script: &str, client: &DiagnosisClient) -> Result<String, String> {
     let Some(target) = TargetUrl::parse(script) else {
         let bytes = bounded_file::read(Path::new(script)).map_err(|error| error.to_string())?;
-        return passquorum_text::decode(&bytes)
-            .map(|decoded| decoded.text)
-            .map_err(|error| error.to_string());
+        return passquorum_text::decode_lossy(&bytes).map_err(|error| error.to_string());
     };
     let response = client
         .get(&target, &ProxyChoice::Direct, &mut StageNotes::new())

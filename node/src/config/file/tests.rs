@@ -77,22 +77,13 @@ fn numbers_may_be_in_quotation_marks_and_words_have_no_case() {
 }
 
 #[test]
-fn settings_are_read_in_every_encoding_and_what_is_no_text_is_no_missing_node() {
+fn a_file_that_is_no_text_is_no_missing_node() {
     let folder = tempfile::tempdir().unwrap();
     let data = DataDir::new(folder.path());
-    let config = NodeConfig { data: data.clone(), name: "Büro".to_owned(), ..full() };
     assert!(load(&data).unwrap_err().to_string().contains("create a node"));
-    let text = format!("\u{feff}{}", render(&config).replace('\n', "\r\n"));
-    let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let windows = render(&config).replace('ü', "\u{1}").into_bytes();
-    let windows = windows.into_iter().map(|byte| if byte == 1 { 0xfc } else { byte }).collect();
-    for saved in [text.into_bytes(), utf16, windows] {
-        std::fs::write(data.config_file(), saved).unwrap();
-        assert_eq!(load(&data).unwrap(), config);
-    }
-    std::fs::write(data.config_file(), b"PK\x03\x04").unwrap();
+    std::fs::write(data.config_file(), b"PK\x03\x04\0").unwrap();
     let error = load(&data).unwrap_err().to_string();
-    assert!(error.contains("ZIP") && !error.contains("create a node"), "{error}");
+    assert!(error.contains("NUL") && !error.contains("create a node"), "{error}");
 }
 
 #[test]

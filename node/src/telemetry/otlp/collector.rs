@@ -7,6 +7,7 @@ use crate::host::secret_file::{self, SecretFileError};
 use crate::http::client::{self, HttpEndpoint, SendError, TrustError};
 use crate::http::connection::{HttpRequestError, StreamingResponse};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use passquorum_text::{DecodeTextError, decode_commented};
 use rustls::RootCertStore;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -146,12 +147,10 @@ fn read_headers(path: &Path) -> Result<HeaderMap, CollectorError> {
 
 /// Reads `Name: value` from each line. Empty lines and lines that begin with `#` are ignored.
 pub(crate) fn parse_headers(content: &[u8], path: &Path) -> Result<HeaderMap, CollectorError> {
-    let no_text = |_| CollectorError::Header {
-        path: path.to_owned(),
-        line: 1,
-        reason: "save the file as text in UTF-8",
+    let no_text = |(DecodeTextError::Nul { line } | DecodeTextError::Invalid { line, .. })| {
+        CollectorError::Header { path: path.to_owned(), line, reason: "save the file as text in UTF-8" }
     };
-    let content = Zeroizing::new(passquorum_text::decode(content).map_err(no_text)?.text);
+    let content = Zeroizing::new(decode_commented(content).map_err(no_text)?);
     let mut headers = HeaderMap::new();
     for (index, line) in content.split('\n').enumerate() {
         let line = line.as_bytes().trim_ascii();

@@ -80,7 +80,8 @@ fn each_released_configuration_is_read_and_written_as_before() {
         if std::env::var("PASSQUORUM_RELEASE").is_ok_and(|new| new == release) {
             write_tree(&path.join("full"), &config);
         }
-        let trees = ["full", "least"].map(|name| folder::read(&path.join(name), drop).unwrap());
+        let trees =
+            ["full", "least"].map(|name| folder::read(&path.join(name), Default::default(), drop).unwrap());
         let problems =
             trees.iter().filter_map(|tree| tree.parse(&config, None).err()).flat_map(|problems| problems.0);
         report(&release, "config", problems.map(|problem| problem.to_string()).collect());

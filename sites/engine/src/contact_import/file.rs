@@ -2,8 +2,8 @@
 
 use super::{ContactRow, RowProblem};
 use passquorum_table::delimited::InputRow;
-use passquorum_table::{MARKUP_ERROR, Table, is_markup, workbook};
-use passquorum_text::{decode, fold_accents, strip_invisible};
+use passquorum_table::{CSV_HINT, MARKUP_ERROR, Table, is_markup, workbook};
+use passquorum_text::{ENCODING_HINT, TextEncoding, decode_as, fold_accents, strip_invisible};
 
 /// In base64 it still passes the shipped proxy configurations.
 pub const MAX_FILE_MIB: usize = 10;
@@ -31,7 +31,7 @@ pub struct ContactFile {
     pub rows: Vec<ContactRow>,
     /// The rows that cannot be read.
     pub problems: Vec<RowProblem>,
-    /// Which columns were read, and what was assumed or left out.
+    /// Which columns were read, and what was left out.
     pub notes: Vec<String>,
 }
 
@@ -43,14 +43,14 @@ struct Columns {
 }
 
 impl ContactFile {
-    pub fn parse(content: &[u8]) -> Result<Self, String> {
+    pub fn parse(content: &[u8], encoding: TextEncoding) -> Result<Self, String> {
         if content.len() > MAX_FILE_MIB << 20 {
             return Err(format!("the file has more than {MAX_FILE_MIB} MiB; split it"));
         }
         let file = if workbook::is_workbook(content) {
             Self::from_workbook(content)
         } else {
-            Self::from_text(content)
+            Self::from_text(content, encoding)
         }?;
         if file.rows.is_empty() && file.problems.is_empty() {
             return Err("there are no rows below the names of the columns".to_owned());
@@ -74,16 +74,11 @@ impl ContactFile {
         Ok(file)
     }
 
-    fn from_text(content: &[u8]) -> Result<Self, String> {
-        let decoded = decode(content).map_err(|error| error.to_string())?;
-        let table = Table::in_text(&decoded.text, Columns::find);
-        let mut file = Self::from_table(table.ok_or(if is_markup(&decoded.text) {
-            MARKUP_ERROR
-        } else {
-            NO_HEADER_ERROR
-        })?)?;
-        file.notes.extend(decoded.encoding_warning().map(|warning| format!("About the file: {warning}.")));
-        Ok(file)
+    fn from_text(content: &[u8], encoding: TextEncoding) -> Result<Self, String> {
+        let text =
+            decode_as(content, encoding).map_err(|error| format!("{error} {CSV_HINT}, {ENCODING_HINT}"))?;
+        let table = Table::in_text(&text, Columns::find);
+        Self::from_table(table.ok_or(if is_markup(&text) { MARKUP_ERROR } else { NO_HEADER_ERROR })?)
     }
 
     fn from_table(Table { header, width, rows }: Table<'_, Columns>) -> Result<Self, String> {

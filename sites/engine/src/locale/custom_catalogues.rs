@@ -22,7 +22,7 @@ pub enum LocaleError {
     InvalidCatalogue { path: PathBuf, error: CatalogueError },
 }
 
-const MAX_FILE_MIB: u64 = 16;
+const MAX_FILE_MIB: u64 = 3;
 
 impl Locales {
     /// Reads every `.ftl` file of a directory. Its texts take precedence over those of the program. A file may have only some of the texts.
@@ -51,14 +51,10 @@ fn read_catalogue(path: &Path) -> Result<Arc<CatalogueLayer>, LocaleError> {
         return Err(unreadable(std::io::Error::other(format!("it is larger than {MAX_FILE_MIB} MiB"))));
     }
     let bytes = std::fs::read(path).map_err(unreadable)?;
-    let decoded = passquorum_text::decode(&bytes)
+    let text = passquorum_text::decode_commented(&bytes)
         .map_err(|error| LocaleError::NotText { path: path.to_owned(), error })?;
-    if let Some(assumption) = decoded.encoding_warning() {
-        tracing::warn!(path = %path.display(), assumption, "a language may show wrong letters");
-    }
-    validate(&decoded.text)
-        .map_err(|error| LocaleError::InvalidCatalogue { path: path.to_owned(), error })?;
-    let layer = CatalogueLayer::new(language, decoded.text.into());
+    validate(&text).map_err(|error| LocaleError::InvalidCatalogue { path: path.to_owned(), error })?;
+    let layer = CatalogueLayer::new(language, text.into());
     for key in KNOWN_KEYS.keys() {
         if let Some(problem) = layer.catalogue().defect(key) {
             tracing::warn!(path = %path.display(), %key, problem, "the built-in text is used instead of this one");

@@ -85,7 +85,8 @@ pub(crate) fn read_logo(
     if image.is_err() {
         fields.add_problem(&name, "choose the file again: the upload was incomplete");
     }
-    let image = svg::normalize(image.ok()?);
+    let image = svg::normalize(image.ok()?).map_err(|error| fields.add_problem(&name, &error.to_string()));
+    let Ok(image) = image else { return current.cloned() };
     if svg::has_illustrator_data(&image) {
         fields.add_problem(&name, "this SVG picture has Illustrator's own data in it; save it without the option Preserve Illustrator Editing Capabilities");
         return current.cloned();

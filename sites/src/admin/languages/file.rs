@@ -71,12 +71,9 @@ fn read_catalogue(
                 .to_owned());
         }
     }
-    let decoded = passquorum_text::decode(&bytes).map_err(|error| error.to_string())?;
-    if decoded.encoding_warning().is_some() {
-        return Err("this file is not in Unicode; save it as UTF-8".to_owned());
-    }
-    let texts = realm_texts::parse_overrides(&decoded.text, node_locales, language)
-        .map_err(|error| error.to_string())?;
+    let text = passquorum_text::decode_commented(&bytes).map_err(|error| error.to_string())?;
+    let texts =
+        realm_texts::parse_overrides(&text, node_locales, language).map_err(|error| error.to_string())?;
     Some(texts)
         .filter(|texts| !texts.is_empty())
         .ok_or_else(|| "no text in this file differs from the built-in ones".to_owned())

@@ -19,14 +19,17 @@ fn only_the_editing_data_of_illustrator_is_recognised() {
 
 #[test]
 fn editor_markup_is_normalised_without_creating_elements() {
-    let saved = b"<?xml encoding='iso-8859-1'?><svg><?xpacket a?><style><![CDATA[a>b{}<script>]]></style>M\xfcller</svg>";
-    let plain = String::from_utf8(normalize(saved.to_vec())).unwrap();
+    let saved =
+        "<?xml encoding='utf-8'?><svg><?xpacket a?><style><![CDATA[a>b{}<script>]]></style>Müller</svg>";
+    let plain = String::from_utf8(normalize(saved.into()).unwrap()).unwrap();
     assert_eq!(plain, "<svg><style>a&gt;b{}&lt;script&gt;</style>Müller</svg>");
+    let error = normalize(b"<svg>\nM\xfcller</svg>".to_vec()).unwrap_err().to_string();
+    assert!(error.starts_with("line 2 is not UTF-8"), "{error}");
 }
 
 #[test]
 fn the_document_type_of_a_drawing_program_goes_and_one_with_entities_stays() {
-    let taken = |text: &str| String::from_utf8(normalize(text.into())).unwrap();
+    let taken = |text: &str| String::from_utf8(normalize(text.into()).unwrap()).unwrap();
     let drawn = "<?xml version=\"1.0\"?>\n<!DOCTYPE svg PUBLIC \"-//W3C//DTD SVG 1.1//EN\" \"http://www.w3.org/svg11.dtd\">\n<svg/>";
     assert_eq!(taken(drawn), "\n\n<svg/>");
     for kept in [

@@ -19,7 +19,7 @@ pub(super) fn run(args: &LegacyArgs) -> Result<(), CliError> {
     for file in &args.files {
         files.push((escape_controls(&file.display().to_string()), read_file(file)?));
     }
-    let plan = ImportPlan::from_files(&files)
+    let plan = ImportPlan::from_files(&files, args.text.encoding)
         .map_err(|(file, error)| CliError::failed(format!("{file}: {error}")))?;
     if args.json {
         return print_line(&serde_json::to_string(&plan)?);

@@ -17,6 +17,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
+use passquorum_text::TextEncoding;
 use serde_json::{Map, Value, json};
 use std::path::Path;
 
@@ -48,7 +49,7 @@ fn read_tree(
     current: &RealmConfig,
     defaults: Option<SafeDefaults>,
 ) -> Result<ParsedTree, CliError> {
-    let tree = input_file::read_tree(folder)?;
+    let tree = input_file::read_tree(folder, args.text.encoding)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::contains_private_key(text)) {
         eprint_line(&format!(
             "{file} contains a private key, which was ignored; remove it from the file too"
@@ -63,14 +64,15 @@ fn read_tree(
 
 fn read_patch(
     file: &Path,
+    encoding: TextEncoding,
     current: &RealmConfig,
     defaults: Option<SafeDefaults>,
 ) -> Result<ParsedTree, CliError> {
     let refusal = |problem: String| {
         CliError::failed(escape_controls(&format!("{}: {problem}; nothing was changed", file.display())))
     };
-    let patch: Map<_, _> =
-        serde_json::from_str(&input_file::read_text(file)?).map_err(|error| refusal(error.to_string()))?;
+    let patch: Map<_, _> = serde_json::from_str(&input_file::read_json(file, encoding)?)
+        .map_err(|error| refusal(error.to_string()))?;
     let config = current
         .with_patch(&Value::Object(patch), defaults)
         .map_err(|problem| refusal(problem.to_string()))?;
@@ -82,7 +84,7 @@ async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, Cl
     let defaults = safe_defaults::fetch(client).await?;
     let parsed = match (&args.tree, &args.patch) {
         (Some(folder), _) => read_tree(folder, args, &current, defaults)?,
-        (None, Some(file)) => read_patch(file, &current, defaults)?,
+        (None, Some(file)) => read_patch(file, args.text.encoding, &current, defaults)?,
         (None, None) => return Err(CliError::usage("name a tree, or a file with --patch")),
     };
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
@@ -143,13 +145,12 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
 }
 
 pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
-    let folder = args.tree.source.tree.as_deref();
     let output = &args.tree.source.output;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let TreeDiff { parsed, current, changes, ignored } = diff_tree(&client, &args.tree.source).await?;
     if changes.is_empty() {
         plan::print_remarks(&ChangePlan { warnings: ignored, ..ChangePlan::default() });
-        update_tree_revision(folder, parsed.revision, current.revision);
+        update_tree_revision(&args.tree.source, parsed.revision, current.revision);
         return print_applied(output.json, current.revision, &changes);
     }
     let base = args.force_revision.map_or(parsed.revision, Revision);
@@ -171,7 +172,7 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     };
     plan::print_remarks(&response.plan);
     if args.tree.source.only.is_empty() {
-        update_tree_revision(folder, parsed.revision, response.revision);
+        update_tree_revision(&args.tree.source, parsed.revision, response.revision);
     }
     print_applied(output.json, response.revision, &changes)
 }
@@ -187,9 +188,9 @@ fn print_applied(as_json: bool, revision: Revision, changes: &[ObjectDifference]
 }
 
 /// Writes the new revision into the tree. If that fails, the change still applies.
-fn update_tree_revision(folder: Option<&Path>, old_revision: Revision, new_revision: Revision) {
-    let Some(folder) = folder.filter(|_| old_revision != new_revision) else { return };
-    let result = folder::read(folder, drop)
+fn update_tree_revision(args: &TreeArgs, old_revision: Revision, new_revision: Revision) {
+    let Some(folder) = args.tree.as_deref().filter(|_| old_revision != new_revision) else { return };
+    let result = folder::read(folder, args.text.encoding, drop)
         .and_then(|tree| folder::write_tree_file(folder, &tree.with_revision(new_revision)));
     if let Err(error) = result {
         eprint_line(&format!("write revision = {new_revision} into tree.toml before the next edit: {error}"));

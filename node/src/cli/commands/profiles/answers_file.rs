@@ -2,19 +2,18 @@
 //! that spreadsheets and shells write) or a workbook. The memory with the answers is wiped afterwards. An error in
 //! one line leaves out only the user of that line.
 
-use super::code_page;
-
 use crate::cli::commands::{CliError, escape_controls, input_file};
 
 use passquorum_sites_engine::profiles::answer_damage::{AnswerStatistics, find_damage, is_error_value};
 use passquorum_table::delimited::InputRow;
 use passquorum_table::workbook::{self, FORMULA_ERROR};
-use passquorum_table::{MARKUP_ERROR, Table, is_markup};
-use passquorum_text::{eq_folded, strip_invisible};
+use passquorum_table::{CSV_HINT, MARKUP_ERROR, Table, is_markup};
+use passquorum_text::{ENCODING_HINT, TextEncoding, decode, decode_as, eq_folded, strip_invisible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 use std::path::Path;
+use zeroize::Zeroizing;
 
 /// The number of users in one request.
 const MAX_BATCH_USERS: usize = 100;
@@ -36,7 +35,7 @@ pub(super) struct AnswersFile {
     pub(super) errors: Vec<String>,
     /// How many users are left out because of errors.
     pub(super) skipped_users: usize,
-    /// What was assumed, and which parts of the file were not read.
+    /// What is doubtful, and which parts of the file were not read.
     pub(super) warnings: Vec<String>,
 }
 
@@ -47,7 +46,7 @@ impl AnswersFile {
     }
 }
 
-pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
+pub(super) fn read(file: &Path, encoding: TextEncoding) -> Result<AnswersFile, CliError> {
     let (name, content) = input_file::read_table(file, MAX_FILE_MIB)?;
     let answers = parse(&content, &name, encoding)?;
     if answers.user_count() == 0 {
@@ -56,7 +55,7 @@ pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<AnswersFile, C
     Ok(answers)
 }
 
-pub(super) fn parse(content: &[u8], name: &str, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
+pub(super) fn parse(content: &[u8], name: &str, encoding: TextEncoding) -> Result<AnswersFile, CliError> {
     let result =
         if workbook::is_workbook(content) { parse_workbook(content) } else { parse_text(content, encoding) };
     let mut answers = result.map_err(|reason| CliError::usage(format!("{name}: {reason}")))?;
@@ -82,12 +81,20 @@ fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
     Ok(answers)
 }
 
-fn parse_text(content: &[u8], encoding: Option<&str>) -> Result<AnswersFile, String> {
-    let (text, assumption) = code_page::decode_text(content, encoding)?;
+fn parse_text(content: &[u8], encoding: TextEncoding) -> Result<AnswersFile, String> {
+    let text =
+        decode_as(content, encoding).map_err(|error| format!("{error} {CSV_HINT}, {ENCODING_HINT}"))?;
+    let text = Zeroizing::new(text);
     let table = Table::in_text(&text, read_header)
         .ok_or_else(|| if is_markup(&text) { MARKUP_ERROR.to_owned() } else { missing_header_error() })?;
     let mut answers = group_by_user(table);
-    answers.warnings.extend(assumption);
+    // Answers are hashed, so nobody could see later that they were read in the wrong encoding.
+    if encoding != TextEncoding::default()
+        && decode(content).map(Zeroizing::new).is_ok_and(|utf8| utf8 != text)
+    {
+        let name = encoding.name();
+        answers.warnings.push(format!("it seems to be UTF-8, but was read as {name}; leave --encoding out"));
+    }
     Ok(answers)
 }
 

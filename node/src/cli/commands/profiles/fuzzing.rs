@@ -6,7 +6,7 @@
 use super::answers_file::{AnswersFile, parse};
 use passquorum_table::delimited::{InputRow, parse_rows, separators};
 use passquorum_table::workbook;
-use passquorum_text::decode;
+use passquorum_text::{TextEncoding, decode};
 use serde_json::Value;
 
 const HEADER_LINE: &str = "user,question,answer\n";
@@ -15,16 +15,16 @@ const HEADER_LINE: &str = "user,question,answer\n";
 /// why it cannot be read.
 pub(crate) fn separated_values(data: &[u8]) {
     let Ok(decoded) = decode(data) else { return };
-    let lines: Vec<&str> = decoded.text.split('\n').collect();
-    let separators = separators(&decoded.text);
+    let lines: Vec<&str> = decoded.split('\n').collect();
+    let separators = separators(&decoded);
     // A single one is named on the first line, which then is no row.
     let start = if separators.len() == 1 { 2 } else { 1 };
     for separator in separators {
         let is_content =
             |character: &char| !character.is_whitespace() && !['"', separator].contains(character);
         for width in [1, 3] {
-            let rows: Vec<InputRow> = parse_rows(&decoded.text, separator, width).collect();
-            let has_rows = decoded.text.lines().count() >= start;
+            let rows: Vec<InputRow> = parse_rows(&decoded, separator, width).collect();
+            let has_rows = decoded.lines().count() >= start;
             assert_eq!(rows.first().map(|first| first.line), has_rows.then_some(start));
             let ends = rows.iter().skip(1).map(|next| next.line - 1).chain([lines.len()]);
             for (row, end) in rows.iter().zip(ends) {
@@ -48,12 +48,12 @@ pub(crate) fn answers_files(data: &[u8]) {
     if workbook::is_workbook(data) {
         return;
     }
-    if let Ok(answers) = parse(data, "file", None) {
+    if let Ok(answers) = parse(data, "file", TextEncoding::default()) {
         assert_roundtrip(&answers);
     }
     let Ok(decoded) = decode(data) else { return };
-    let text = format!("{HEADER_LINE}{}", decoded.text);
-    let answers = parse(text.as_bytes(), "file", None).expect("the columns are named");
+    let text = format!("{HEADER_LINE}{decoded}");
+    let answers = parse(text.as_bytes(), "file", TextEncoding::default()).expect("the columns are named");
     let answer_count = assert_roundtrip(&answers);
     let rows = parse_rows(&text, ',', 3).skip(1).filter(|row| !row.is_empty()).count();
     // With the row that is reported, the other answers of its person are left out.
@@ -74,7 +74,7 @@ fn assert_roundtrip(answers: &AnswersFile) -> usize {
             count += 1;
         }
     }
-    let reparsed = parse(table.as_bytes(), "file", None).expect("the columns are named");
+    let reparsed = parse(table.as_bytes(), "file", TextEncoding::default()).expect("the columns are named");
     let expected = AnswersFile {
         batches: answers.batches.clone(),
         errors: Vec::new(),

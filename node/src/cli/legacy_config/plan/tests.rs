@@ -7,7 +7,8 @@ use std::assert_matches;
 
 fn plan(files: &[&str]) -> ImportPlan {
     let named = |(number, text): (usize, &&str)| (format!("file{number}"), text.as_bytes().to_vec());
-    ImportPlan::from_files(&files.iter().enumerate().map(named).collect::<Vec<_>>()).unwrap()
+    ImportPlan::from_files(&files.iter().enumerate().map(named).collect::<Vec<_>>(), TextEncoding::default())
+        .unwrap()
 }
 
 fn notes(items: &[LegacySetting]) -> Vec<(&str, &str)> {
@@ -67,9 +68,11 @@ fn duplicate_orphaned_and_invalid_entries_are_not_imported() {
 
 #[test]
 fn a_file_that_is_none_says_what_to_do() {
-    let refused = |bytes: &[u8]| ImportPlan::from_files(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
-    assert_eq!(refused(b"\x00\x01\xff\xfe"), XmlReadError::NotText);
-    assert!(refused(b"\xff\xfe<").to_string().contains("connection set"));
+    let refused = |bytes: &[u8]| {
+        ImportPlan::from_files(&[("f".to_owned(), bytes.to_vec())], TextEncoding::default()).unwrap_err().1
+    };
+    assert!(refused(b"\x00\x01\xff\xfe").to_string().contains("connection set"));
+    assert_eq!(refused(&vec![b'='; 1_000_001]), XmlReadError::TooManyMarks);
     assert_matches!(refused(b"{}"), XmlReadError::NotXml(_));
     let entity = "<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>";
     assert_matches!(refused(entity.as_bytes()), XmlReadError::NotXml(_));
@@ -77,19 +80,6 @@ fn a_file_that_is_none_says_what_to_do() {
     assert_eq!(refused(&deep), XmlReadError::TooDeep);
     let many = format!("<a>{}</a>", "<b/>".repeat(200_001));
     assert_matches!(refused(many.as_bytes()), XmlReadError::NotXml(_));
-}
-
-#[test]
-fn text_of_windows_is_read() {
-    let wide: Vec<u8> = LOCAL.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let big: Vec<u8> = LOCAL.encode_utf16().flat_map(u16::to_be_bytes).collect();
-    for bytes in [
-        [&[0xff, 0xfe], &wide[..]].concat(),
-        [&[0xfe, 0xff], &big[..]].concat(),
-        [&[0xef, 0xbb, 0xbf], LOCAL.as_bytes()].concat(),
-    ] {
-        assert_eq!(parse_elements(&bytes).unwrap(), parse_elements(LOCAL.as_bytes()).unwrap());
-    }
 }
 
 fn xml() -> impl Strategy<Value = String> {
@@ -121,7 +111,7 @@ fn xml() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn each_element_is_in_exactly_one_list(text in xml()) {
-        let elements = parse_elements(text.as_bytes()).unwrap();
+        let elements = parse_elements(text.as_bytes(), TextEncoding::default()).unwrap();
         let found = plan(&[&text]).inventory;
         let mut listed: Vec<_> = [&found.taken, &found.by_hand, &found.unknown].into_iter().flatten().map(|i| &i.path).collect();
         let mut there: Vec<_> = elements.iter().filter(|element| !element.is_container).map(|element| &element.path).collect();
@@ -135,6 +125,6 @@ proptest! {
 
     #[test]
     fn no_bytes_make_it_panic(bytes in prop::collection::vec(any::<u8>(), 0..400)) {
-        drop(ImportPlan::from_files(&[("f".to_owned(), bytes)]));
+        drop(ImportPlan::from_files(&[("f".to_owned(), bytes)], TextEncoding::default()));
     }
 }

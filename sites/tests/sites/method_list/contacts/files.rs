@@ -36,7 +36,7 @@ async fn a_file_gives_the_same_contact_however_it_was_saved() {
     for file in
         texts.map(Vec::from).into_iter().chain([utf16("\u{feff}UPN\tContact\r\nalice\tann@home.example\r\n")])
     {
-        let ContactFile { rows, problems, .. } = ContactFile::parse(&file).unwrap();
+        let ContactFile { rows, problems, .. } = ContactFile::parse(&file, Default::default()).unwrap();
         let report = contact_import::import(&world.ports(), &Actor::Realm, &rows, true)
             .await
             .unwrap()

@@ -5,13 +5,15 @@ use super::*;
 const TABLE: &str = "user,question,answer\nbob,First school?,Köln\nbob,First pet?,\"Rex, the dog\"\ncarol,First school?,\"O\"\"Hara\"\n";
 
 fn people_of(saved: &[u8]) -> Vec<Value> {
-    let AnswersFile { batches, errors, skipped_users, .. } = parse(saved, "f", None).unwrap();
+    let AnswersFile { batches, errors, skipped_users, .. } =
+        parse(saved, "f", TextEncoding::default()).unwrap();
     assert!(errors.is_empty() && skipped_users == 0, "{errors:?}");
     batches.concat()
 }
 
 fn parse_summary(text: &str) -> (Vec<String>, Vec<String>, usize) {
-    let AnswersFile { batches, errors, skipped_users, .. } = parse(text.as_bytes(), "f", None).unwrap();
+    let AnswersFile { batches, errors, skipped_users, .. } =
+        parse(text.as_bytes(), "f", TextEncoding::default()).unwrap();
     let users = batches.concat().iter().map(|person| person["user"].as_str().unwrap().to_owned()).collect();
     (users, errors, skipped_users)
 }
@@ -32,7 +34,6 @@ fn the_same_answers_come_out_of_every_form_of_a_text() {
     let semicolons = semicolons.replace("carol,", "carol;").replace("?,", "?;");
     let windows = |text: &str| text.replace('\n', "\r\n");
     let utf16 = format!("\u{feff}{}", windows(&semicolons.replace(';', "\t")));
-    let latin = windows(&semicolons).chars().map(|character| character as u8).collect();
     let all_quoted = "\"user\",\"question\",\"answer\"\n\"bob\",\"First school?\",\"Köln\"\n\"bob\",\"First pet?\",\
                       \"Rex, the dog\"\n\"carol\",\"First school?\",\"O\"\"Hara\"\n";
     let other_order = "No.;ANSWER;;Question; User \n1;Köln;;First school?;bob\n2;Rex, the dog;x;First pet?;bob\n\
@@ -40,7 +41,6 @@ fn the_same_answers_come_out_of_every_form_of_a_text() {
     for (form, saved) in [
         ("as it is", TABLE.as_bytes().to_vec()),
         ("Excel's CSV UTF-8", format!("\u{feff}{}", windows(&semicolons)).into_bytes()),
-        ("Excel's CSV in German", latin),
         ("Excel's Unicode text", utf16.encode_utf16().flat_map(u16::to_le_bytes).collect()),
         ("with its separator named", format!("sep=;\r\n{}", windows(&semicolons)).into_bytes()),
         ("PowerShell's", format!("#TYPE System.Object\n{all_quoted}").into_bytes()),
@@ -97,7 +97,7 @@ fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
 #[test]
 fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
     let AnswersFile { batches, errors, skipped_users, .. } =
-        parse(include_bytes!("answers.xlsx"), "f", None).unwrap();
+        parse(include_bytes!("answers.xlsx"), "f", TextEncoding::default()).unwrap();
     let answer = |question: &str, answer: &str| json!({ "question": question, "answer": answer });
     assert_eq!(
         batches,
@@ -111,14 +111,14 @@ fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
     );
     assert_eq!((errors.len(), skipped_users), (1, 1));
     assert!(errors[0].starts_with("line 8: the spreadsheet stores this as a date"), "{errors:?}");
-    let error = parse(b"PK\x03\x04 and no more", "f.zip", None).unwrap_err();
+    let error = parse(b"PK\x03\x04 and no more", "f.zip", TextEncoding::default()).unwrap_err();
     assert!(error.message.starts_with("f.zip: this workbook cannot be read"), "{error:?}");
 }
 
 #[test]
 fn a_file_without_the_columns_is_refused() {
     for text in ["", "user,answer\nbob,x\n", "bob,First pet?,Rex\n"] {
-        let failure = parse(text.as_bytes(), "file.csv", None).unwrap_err();
+        let failure = parse(text.as_bytes(), "file.csv", TextEncoding::default()).unwrap_err();
         assert_eq!(failure.message, "file.csv: the first line must name the columns user, question, answer");
     }
 }
@@ -126,32 +126,10 @@ fn a_file_without_the_columns_is_refused() {
 #[test]
 fn many_people_come_in_batches() {
     let many: String = (0..250).map(|number| format!("q,u{number},a\n")).collect();
-    let answers = parse(format!("question,user,answer\n{many}").as_bytes(), "f", None).unwrap();
+    let answers =
+        parse(format!("question,user,answer\n{many}").as_bytes(), "f", TextEncoding::default()).unwrap();
     assert_eq!(answers.batches.iter().map(Vec::len).collect::<Vec<_>>(), [100, 100, 50]);
     assert_eq!(answers.user_count(), 250);
-}
-
-#[test]
-fn another_code_page_is_read_when_it_is_named_and_never_guessed_in_silence() {
-    let table = |answer: &[u8]| [b"user,question,answer\nbob,Town?,", answer, b"\n"].concat();
-    let russian = table(b"\xcc\xee\xf1\xea\xe2\xe0");
-    let western = table(b"K\xf6ln");
-    assert_eq!(
-        parse(&russian, "f", Some("windows-1251")).unwrap().batches[0][0]["answers"][0]["answer"],
-        "Москва"
-    );
-    assert!(parse(&western, "f", None).unwrap().warnings[0].contains("read as Windows-1252"));
-    assert!(parse(&western, "f", Some("windows-1252")).unwrap().warnings.is_empty());
-    let mixed = [western.as_slice(), "eve,Town?,Köln\n".as_bytes()].concat();
-    for (saved, encoding, cause) in [
-        (&russian, None, "line 2 is neither UTF-8 nor Western text"),
-        (&mixed, None, "line 3 is UTF-8, but other lines are not"),
-        (&russian, Some("utf-8"), "the given encoding"),
-        (&russian, Some("klingon"), "the given encoding"),
-    ] {
-        let message = parse(saved, "f", encoding).unwrap_err().message;
-        assert!(message.contains(cause), "{message}");
-    }
 }
 
 #[test]
@@ -180,7 +158,7 @@ fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_name
     sheet.write(1, 9, "a note").unwrap().write(1_048_575, 16_383, " ").unwrap();
     book.add_worksheet().set_name("Sales").unwrap().write(0, 0, "user").unwrap();
     let AnswersFile { batches, errors, warnings, .. } =
-        parse(&book.save_to_buffer().unwrap(), "f", None).unwrap();
+        parse(&book.save_to_buffer().unwrap(), "f", TextEncoding::default()).unwrap();
     assert_eq!(
         batches,
         [[json!({ "user": "001", "answers": [{ "question": "Postcode?", "answer": "01067" }] })]]
@@ -199,14 +177,14 @@ fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_name
 fn a_table_without_answers_is_no_success() {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, "user,question,answer\n,,\n").unwrap();
-    assert!(read(file.path(), None).unwrap_err().message.contains("there are no answers"));
+    assert!(read(file.path(), TextEncoding::default()).unwrap_err().message.contains("there are no answers"));
 }
 
 #[test]
 fn maximum_answer_count_fits_mebibyte_requests() {
     let lines = |user| format!("{user},{},{}\n", "q".repeat(300), "a".repeat(256)).repeat(520);
     let table = format!("user,question,answer\n{}", ["a", "b", "c", "d"].map(lines).concat());
-    let answers = parse(table.as_bytes(), "f", None).unwrap();
+    let answers = parse(table.as_bytes(), "f", TextEncoding::default()).unwrap();
     assert_eq!((answers.user_count(), answers.skipped_users), (4, 0));
     assert!(answers.batches.iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
 }
@@ -245,24 +223,32 @@ fn a_damaged_answer_skips_its_user() {
 
 #[test]
 fn doubtful_answers_get_a_warning() {
-    let warnings = |lines: &str, encoding| {
-        parse(format!("user,question,answer\n{lines}").as_bytes(), "f", encoding).unwrap().warnings.concat()
+    let warnings = |lines: &str, label: &str| {
+        parse(format!("user,question,answer\n{lines}").as_bytes(), "f", label.parse().unwrap())
+            .unwrap()
+            .warnings
+            .concat()
     };
     let four = "a,q,leer\nb,q,Leer\nc,q,LEER\nd,q,leer\n";
-    assert_eq!(warnings(four, None), "");
-    assert!(warnings(&format!("{four}e,q,leer\n"), None).contains("5 lines have the answer of line 2"));
+    assert_eq!(warnings(four, "utf-8"), "");
+    assert!(warnings(&format!("{four}e,q,leer\n"), "utf-8").contains("5 lines have the answer of line 2"));
     for number in ["1987.0", "\"19,870\"", "1 234 567"] {
-        assert!(warnings(&format!("a,q,{number}\n"), None).contains("is a number with"), "{number}");
+        assert!(warnings(&format!("a,q,{number}\n"), "utf-8").contains("is a number with"), "{number}");
     }
-    assert_eq!(warnings("a,q,1987\nb,q,1.2.1987\nc,q,Route 100\n", None), "");
-    assert!(warnings("a,q,Jos?\n", None).contains("line 2: the answer has a question mark"));
-    assert!(warnings("a,q,Köln\n", Some("cp936")).contains("leave --encoding out"));
-    assert_eq!(warnings("a,q,Köln\n", Some("utf-8")), "");
+    assert_eq!(warnings("a,q,1987\nb,q,1.2.1987\nc,q,Route 100\n", "utf-8"), "");
+    assert!(warnings("a,q,Jos?\n", "utf-8").contains("line 2: the answer has a question mark"));
+    assert!(warnings("a,q,Köln\n", "cp936").contains("leave --encoding out"));
+    assert_eq!(warnings("a,q,Köln\n", "utf-8"), "");
 }
 
 #[test]
 fn a_web_page_named_xls_is_refused_as_html() {
-    assert!(parse(b"\r\n<table><tr><td>user", "f.xls", None).unwrap_err().message.contains("HTML or XML"));
+    assert!(
+        parse(b"\r\n<table><tr><td>user", "f.xls", TextEncoding::default())
+            .unwrap_err()
+            .message
+            .contains("HTML or XML")
+    );
 }
 
 #[test]
