@@ -5,6 +5,8 @@ const UNCLOSED_QUOTE_ERROR: &str = "a closing quotation mark is missing";
 
 const EXTRA_CELLS_ERROR: &str =
     "there are more cells than columns; put cells that contain a separator in quotation marks";
+/// The width of an Excel sheet.
+pub(crate) const MAX_COLUMNS: usize = 16_384;
 /// The separators that spreadsheets use, depending on the country.
 const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 
@@ -24,8 +26,8 @@ impl InputRow {
     /// Why the row's cells may not be in their columns. `width` is that of its table.
     #[must_use]
     pub fn misalignment(&self, width: Option<usize>) -> Option<&'static str> {
-        if self.cells.contains(&Err(UNCLOSED_QUOTE_ERROR)) {
-            return Some(UNCLOSED_QUOTE_ERROR);
+        if let Some(Err(reason @ (UNCLOSED_QUOTE_ERROR | EXTRA_CELLS_ERROR))) = self.cells.last() {
+            return Some(reason);
         }
         let mut extra_cells = self.cells.iter().skip(width?);
         extra_cells.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())).then_some(EXTRA_CELLS_ERROR)
@@ -46,8 +48,7 @@ fn declared_separator(text: &str) -> Option<char> {
     separator.chars().next().filter(|_| name.eq_ignore_ascii_case("sep="))
 }
 
-/// The rows of a text whose lines end with `
-/// `. `width` is the usual number of cells.
+/// The rows of a text whose lines end with `\n`. `width` is the usual number of cells.
 pub fn parse_rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
     let mut rows = CsvRows { remaining: text, line: 1, separator, width };
     if declared_separator(text).is_some() {
@@ -81,8 +82,9 @@ impl Iterator for CsvRows<'_> {
                     Some(self.remaining.split_at(end)).map(|(cell, after)| (cell.to_owned(), after))
                 }
             };
-            let Some((cell, after)) = cell else {
-                cells.push(Err(UNCLOSED_QUOTE_ERROR));
+            let is_full = cells.len() == MAX_COLUMNS;
+            let Some((cell, after)) = cell.filter(|_| !is_full) else {
+                cells.push(Err(if is_full { EXTRA_CELLS_ERROR } else { UNCLOSED_QUOTE_ERROR }));
                 self.go_to_next_line();
                 break;
             };

@@ -1,7 +1,7 @@
 //! Reads workbooks of spreadsheets. A cell that displays something other than its contents, such as a date, is
 //! refused, because no user could type it. Memory follows the cells that are filled, not their position.
 
-use crate::delimited::InputRow;
+use crate::delimited::{InputRow, MAX_COLUMNS};
 use calamine::{
     Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
 };
@@ -13,8 +13,9 @@ const FORMATTED_CELL_ERROR: &str = "the spreadsheet stores this as a date or a n
  format the column as text and type it again, or save as CSV";
 /// Spreadsheets round numbers above this.
 const MAX_EXACT_NUMBER: f64 = 1e15;
-/// The width of an Excel sheet.
-const MAX_COLUMNS: u32 = 16_384;
+/// About what a cell and a row take in memory besides their texts.
+const CELL_BYTES: usize = 64;
+const ROW_BYTES: usize = 192;
 pub const FORMULA_ERROR: &str =
     "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 
@@ -27,6 +28,8 @@ pub struct Worksheet {
     cells: BTreeMap<u32, Vec<(u32, SheetCell)>>,
     /// Whether it has numbers whose format is unknown. The library reads formats only from xlsx files.
     pub has_unformatted_numbers: bool,
+    /// About how much memory the cells take.
+    bytes: u64,
 }
 
 /// Whether a file may be a workbook: a ZIP file, or the older format.
@@ -49,15 +52,20 @@ pub fn read_xlsx_sheets(bytes: &[u8], max_unpacked_mib: u64) -> Result<Vec<Works
 }
 
 pub fn read_sheets(bytes: &[u8], max_unpacked_mib: u64) -> Result<Vec<Worksheet>, String> {
-    if exceeds_unpacked_size(bytes, max_unpacked_mib << 20) {
-        return Err(format!(
+    let max_bytes = max_unpacked_mib << 20;
+    let too_large = || {
+        format!(
             "this workbook has more than {max_unpacked_mib} MiB when it is unpacked; split it, or save it as CSV"
-        ));
+        )
+    };
+    if exceeds_unpacked_size(bytes, max_bytes) {
+        return Err(too_large());
     }
-    parse_workbook(bytes).map_err(|error| match has_password(bytes) {
+    let sheets = parse_workbook(bytes, max_bytes).map_err(|error| match has_password(bytes) {
         true => "this workbook is protected by a password; save a copy without one, and delete it after the import".to_owned(),
         false => format!("this workbook cannot be read ({error}); save it as xlsx or CSV"),
-    })
+    })?;
+    sheets.ok_or_else(too_large)
 }
 
 /// Unpacks each part, because the sizes that an archive declares may be wrong.
@@ -80,18 +88,22 @@ fn has_password(bytes: &[u8]) -> bool {
         || matches!(Ods::new(Cursor::new(bytes)), Err(OdsError::Password))
 }
 
-fn parse_workbook(bytes: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
+/// `None` if the cells take more than `max_bytes`. The file does not show that, since it stores a repeated text once.
+fn parse_workbook(bytes: &[u8], max_bytes: u64) -> Result<Option<Vec<Worksheet>>, calamine::Error> {
     let mut workbook = open_workbook_auto_from_rs(Cursor::new(bytes))?;
     let tables =
         workbook.sheets_metadata().iter().filter(|sheet| sheet.typ == calamine::SheetType::WorkSheet);
     let mut sheets: Vec<_> =
         tables.map(|sheet| Worksheet { name: sheet.name.clone(), ..Worksheet::default() }).collect();
+    let mut free_bytes = max_bytes;
     for sheet in &mut sheets {
         let name = sheet.name.clone();
         match &mut workbook {
             Sheets::Xlsx(workbook) => {
                 let mut cells = workbook.worksheet_cells_reader(&name)?;
-                while let Some((cell, style)) = cells.next_cell_with_style_id()? {
+                while sheet.bytes <= free_bytes
+                    && let Some((cell, style)) = cells.next_cell_with_style_id()?
+                {
                     let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
                     let format = format.map_or("General", |format| &format.format_code);
                     let (row, column) = cell.get_position();
@@ -100,7 +112,9 @@ fn parse_workbook(bytes: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
             }
             Sheets::Xlsb(workbook) => {
                 let mut cells = workbook.worksheet_cells_reader(&name)?;
-                while let Some(cell) = cells.next_cell()? {
+                while sheet.bytes <= free_bytes
+                    && let Some(cell) = cells.next_cell()?
+                {
                     let (row, column) = cell.get_position();
                     sheet.add_cell(row, column, &cell.get_value().clone().into(), None);
                 }
@@ -108,7 +122,10 @@ fn parse_workbook(bytes: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
             other => {
                 let range = other.worksheet_range(&name)?;
                 let (top, left) = range.start().unwrap_or_default();
-                for (row, column, value) in range.used_cells() {
+                let mut cells = range.used_cells();
+                while sheet.bytes <= free_bytes
+                    && let Some((row, column, value)) = cells.next()
+                {
                     sheet.add_cell(
                         top.saturating_add(row as u32),
                         left.saturating_add(column as u32),
@@ -118,17 +135,22 @@ fn parse_workbook(bytes: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
                 }
             }
         }
+        let Some(rest) = free_bytes.checked_sub(sheet.bytes) else { return Ok(None) };
+        free_bytes = rest;
     }
     sheets.retain(|sheet| !sheet.cells.is_empty());
-    Ok(sheets)
+    Ok(Some(sheets))
 }
 
 impl Worksheet {
     fn add_cell(&mut self, row: u32, column: u32, value: &Data, format: Option<&str>) {
         self.has_unformatted_numbers |= format.is_none() && matches!(value, Data::Int(_) | Data::Float(_));
         let text = displayed_text(value, format.unwrap_or("General"));
-        if column < MAX_COLUMNS && !text.as_ref().is_ok_and(String::is_empty) {
-            self.cells.entry(row).or_default().push((column, text));
+        if (column as usize) < MAX_COLUMNS && !text.as_ref().is_ok_and(String::is_empty) {
+            let cells = self.cells.entry(row).or_default();
+            let row_bytes = if cells.is_empty() { ROW_BYTES } else { 0 };
+            self.bytes += (row_bytes + CELL_BYTES + text.as_ref().map_or(0, String::capacity)) as u64;
+            cells.push((column, text));
         }
     }
 

@@ -81,7 +81,7 @@ pub(super) async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     let mut bar = ProgressBar::new(Some(answers.user_count() as u64));
     bar.add_skipped(answers.skipped_users as u64);
     let mut warnings = BTreeSet::new();
-    for batch in answers.batches {
+    for batch in answers.batches() {
         let body = json!({ "people": batch, "replace": args.replace, "dry_run": args.dry_run });
         warnings.extend(run_task(&args.output, "/api/v1/profiles/import", &body, &mut bar).await?);
     }

@@ -116,7 +116,8 @@ fn is_formatted_number(answer: &str) -> bool {
 /// Collects the signs of damage that do not prove it.
 #[derive(Default)]
 pub struct AnswerStatistics {
-    places_by_answer: BTreeMap<String, Vec<String>>,
+    /// The first place of each answer, and how many it has.
+    places_by_answer: BTreeMap<String, (String, usize)>,
     warnings: Vec<String>,
 }
 
@@ -131,20 +132,20 @@ impl AnswerStatistics {
                 "{place}: the answer is a number with separators or decimals, which the user must type too; remove them if the export added them"
             ));
         }
-        self.places_by_answer.entry(fold_case(answer)).or_default().push(place);
+        let (_, count) = self.places_by_answer.entry(fold_case(answer)).or_insert((place, 0));
+        *count += 1;
     }
 
     /// The warnings name places, never answers. `unit` is the plural for such places.
     pub fn into_warnings(self, user_count: usize, unit: &str) -> Vec<String> {
         let min_places = MIN_SHARED_PLACES.max(user_count / USERS_PER_SHARED_PLACE);
         let mut shared: Vec<_> =
-            self.places_by_answer.into_values().filter(|places| places.len() >= min_places).collect();
-        shared.sort_by_key(|places| Reverse(places.len()));
-        let shared = shared.iter().take(MAX_REPORTED_ANSWERS).filter_map(|places| {
-            Some(format!(
-                "{} {unit} have the answer of {}, so it is easy to guess; if it stands for a missing value, delete them",
-                places.len(), places.first()?
-            ))
+            self.places_by_answer.into_values().filter(|(_, count)| *count >= min_places).collect();
+        shared.sort_by_key(|(_, count)| Reverse(*count));
+        let shared = shared.iter().take(MAX_REPORTED_ANSWERS).map(|(first, count)| {
+            format!(
+                "{count} {unit} have the answer of {first}, so it is easy to guess; if it stands for a missing value, delete them"
+            )
         });
         shared.chain(self.warnings).collect()
     }

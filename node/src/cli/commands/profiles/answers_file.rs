@@ -9,7 +9,8 @@ use passquorum_table::delimited::InputRow;
 use passquorum_table::workbook::{self, FORMULA_ERROR};
 use passquorum_table::{CSV_HINT, MARKUP_ERROR, Table, is_markup};
 use passquorum_text::{ENCODING_HINT, TextEncoding, decode, decode_as, eq_folded, strip_invisible};
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
 use std::path::Path;
@@ -20,6 +21,8 @@ const MAX_BATCH_USERS: usize = 100;
 /// A request ends after this many bytes. With one more user it still fits the API's 1 MiB.
 const BATCH_BYTES: usize = 256 * 1024;
 const MAX_FILE_MIB: u64 = 128;
+/// A short row takes far more memory than bytes in the file.
+const MAX_ROWS: usize = 1_000_000;
 const MAX_UNPACKED_MIB: u64 = 512;
 const MAX_CELL_CHARACTERS: usize = 1000;
 /// A policy may ask for hundreds of answers, so their size is limited and not their number.
@@ -27,10 +30,25 @@ const MAX_USER_KIB: usize = 512;
 /// The columns. Their order does not matter, and other columns are ignored.
 const COLUMN_NAMES: [&str; 3] = ["user", "question", "answer"];
 
+#[derive(Debug, PartialEq, Serialize)]
+pub(super) struct UserAnswers {
+    pub(super) user: String,
+    pub(super) answers: Vec<QuestionAnswer>,
+    /// The size of the answers as JSON.
+    #[serde(skip)]
+    bytes: usize,
+}
+
+#[derive(Debug, PartialEq, Serialize)]
+pub(super) struct QuestionAnswer {
+    pub(super) question: String,
+    pub(super) answer: String,
+}
+
 #[derive(Debug, PartialEq)]
 pub(super) struct AnswersFile {
-    /// The users with their answers, in batches, in the order in which they first occur.
-    pub(super) batches: Vec<Vec<Value>>,
+    /// In the order in which they first occur.
+    pub(super) users: Vec<UserAnswers>,
     /// The errors, with line numbers and without answers.
     pub(super) errors: Vec<String>,
     /// How many users are left out because of errors.
@@ -42,7 +60,24 @@ pub(super) struct AnswersFile {
 impl AnswersFile {
     /// How many users are in the file.
     pub(super) fn user_count(&self) -> usize {
-        self.batches.iter().map(Vec::len).sum::<usize>().saturating_add(self.skipped_users)
+        self.users.len().saturating_add(self.skipped_users)
+    }
+
+    /// The users of each request.
+    pub(super) fn batches(&self) -> Vec<Vec<&UserAnswers>> {
+        let mut batches: Vec<Vec<&UserAnswers>> = Vec::new();
+        let mut bytes = 0;
+        for user in &self.users {
+            match batches.last_mut() {
+                Some(batch) if batch.len() < MAX_BATCH_USERS && bytes < BATCH_BYTES => batch.push(user),
+                _ => {
+                    bytes = 0;
+                    batches.push(vec![user]);
+                }
+            }
+            bytes += json!(user).to_string().len();
+        }
+        batches
     }
 }
 
@@ -67,7 +102,7 @@ fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
     let sheets = workbook::read_sheets(content, MAX_UNPACKED_MIB)?;
     let found = sheets.iter().find_map(|sheet| Some((sheet, Table::in_sheet(sheet, read_header)?)));
     let (sheet, table) = found.ok_or_else(missing_header_error)?;
-    let mut answers = group_by_user(table);
+    let mut answers = group_by_user(table)?;
     for other in sheets.iter().filter(|other| other.name != sheet.name) {
         let sheet_name = escape_controls(&sheet.name);
         let other = escape_controls(&other.name);
@@ -87,7 +122,7 @@ fn parse_text(content: &[u8], encoding: TextEncoding) -> Result<AnswersFile, Str
     let text = Zeroizing::new(text);
     let table = Table::in_text(&text, read_header)
         .ok_or_else(|| if is_markup(&text) { MARKUP_ERROR.to_owned() } else { missing_header_error() })?;
-    let mut answers = group_by_user(table);
+    let mut answers = group_by_user(table)?;
     // Answers are hashed, so nobody could see later that they were read in the wrong encoding.
     if encoding != TextEncoding::default()
         && decode(content).map(Zeroizing::new).is_ok_and(|utf8| utf8 != text)
@@ -125,24 +160,29 @@ fn read_header(row: &InputRow) -> Option<ColumnPositions> {
     Some(ColumnPositions { columns: [user, question, answer], duplicate_name })
 }
 
-fn group_by_user(Table { header: positions, width, rows }: Table<'_, ColumnPositions>) -> AnswersFile {
+fn group_by_user(
+    Table { header: positions, width, rows }: Table<'_, ColumnPositions>,
+) -> Result<AnswersFile, String> {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
-    let mut users: Vec<(String, Vec<Value>, usize)> = Vec::new();
+    let mut users: Vec<UserAnswers> = Vec::new();
     let mut errors = Vec::new();
     let mut invalid_users = BTreeSet::new();
     let mut nameless = 0_usize;
     let mut statistics = AnswerStatistics::default();
-    for row in rows {
+    for (row_count, row) in rows.enumerate() {
+        if row_count == MAX_ROWS {
+            return Err(format!("there are more than {MAX_ROWS} rows; split the file between two users"));
+        }
         match parse_row(positions, width, &row) {
             Ok([user, question, answer]) => {
                 statistics.add(format!("line {}", row.line), &answer);
                 let index = *order.entry(user.to_lowercase()).or_insert_with(|| {
-                    users.push((user, Vec::new(), 0));
+                    users.push(UserAnswers { user, answers: Vec::with_capacity(1), bytes: 0 });
                     users.len().saturating_sub(1)
                 });
-                let Some((user, answers, bytes)) = users.get_mut(index) else { continue };
-                let entry = json!({ "question": question, "answer": answer });
-                *bytes += entry.to_string().len();
+                let Some(UserAnswers { user, answers, bytes }) = users.get_mut(index) else { continue };
+                let entry = QuestionAnswer { question, answer };
+                *bytes += json!(entry).to_string().len();
                 if *bytes <= MAX_USER_KIB * 1024 {
                     answers.push(entry);
                 } else if invalid_users.insert(user.to_lowercase()) {
@@ -164,36 +204,16 @@ fn group_by_user(Table { header: positions, width, rows }: Table<'_, ColumnPosit
         }
     }
     // A user with an error is left out completely: some of the answers would otherwise count as all of them.
-    users.retain(|(user, ..)| !invalid_users.contains(&user.to_lowercase()));
-    let batches = split_into_batches(
-        users.into_iter().map(|(user, answers, _)| json!({ "user": user, "answers": answers })),
-    );
+    users.retain(|UserAnswers { user, .. }| !invalid_users.contains(&user.to_lowercase()));
     let repeated = positions
         .duplicate_name
         .map(|column| format!("several columns are named {column}, and only the first was read"));
-    AnswersFile {
-        batches,
+    Ok(AnswersFile {
+        users,
         errors,
         skipped_users: invalid_users.len().saturating_add(nameless),
         warnings: repeated.into_iter().chain(statistics.into_warnings(order.len(), "lines")).collect(),
-    }
-}
-
-fn split_into_batches(users: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
-    let mut batches: Vec<Vec<Value>> = Vec::new();
-    let mut bytes = 0;
-    for user in users {
-        let size = user.to_string().len();
-        match batches.last_mut() {
-            Some(batch) if batch.len() < MAX_BATCH_USERS && bytes < BATCH_BYTES => batch.push(user),
-            _ => {
-                bytes = 0;
-                batches.push(vec![user]);
-            }
-        }
-        bytes += size;
-    }
-    batches
+    })
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.

@@ -7,7 +7,6 @@ use super::answers_file::{AnswersFile, parse};
 use passquorum_table::delimited::{InputRow, parse_rows, separators};
 use passquorum_table::workbook;
 use passquorum_text::{TextEncoding, decode};
-use serde_json::Value;
 
 const HEADER_LINE: &str = "user,question,answer\n";
 
@@ -66,21 +65,16 @@ fn assert_roundtrip(answers: &AnswersFile) -> usize {
     assert_eq!(answers.skipped_users == 0, answers.errors.is_empty());
     let mut table = HEADER_LINE.to_owned();
     let mut count = 0;
-    for person in answers.batches.iter().flatten() {
-        for answer in person.get("answers").and_then(Value::as_array).into_iter().flatten() {
-            let cells = [person.get("user"), answer.get("question"), answer.get("answer")];
-            let cells = cells.map(|cell| cell.and_then(Value::as_str).expect("a text").replace('"', "\"\""));
+    for person in &answers.users {
+        for answer in &person.answers {
+            let cells =
+                [&person.user, &answer.question, &answer.answer].map(|cell| cell.replace('"', "\"\""));
             table.extend(["\"", &cells.join("\",\""), "\"\n"]);
             count += 1;
         }
     }
     let reparsed = parse(table.as_bytes(), "file", TextEncoding::default()).expect("the columns are named");
-    let expected = AnswersFile {
-        batches: answers.batches.clone(),
-        errors: Vec::new(),
-        skipped_users: 0,
-        warnings: reparsed.warnings.clone(),
-    };
-    assert_eq!(reparsed, expected);
+    assert_eq!(reparsed.users, answers.users);
+    assert!(reparsed.errors.is_empty() && reparsed.skipped_users == 0, "{reparsed:?}");
     count
 }

@@ -1,20 +1,21 @@
 //! Every form of a table gives the same answers, and an unreadable line leaves out only its own user.
 
 use super::*;
+use serde_json::Value;
 
 const TABLE: &str = "user,question,answer\nbob,First school?,Köln\nbob,First pet?,\"Rex, the dog\"\ncarol,First school?,\"O\"\"Hara\"\n";
 
 fn people_of(saved: &[u8]) -> Vec<Value> {
-    let AnswersFile { batches, errors, skipped_users, .. } =
+    let AnswersFile { users, errors, skipped_users, .. } =
         parse(saved, "f", TextEncoding::default()).unwrap();
     assert!(errors.is_empty() && skipped_users == 0, "{errors:?}");
-    batches.concat()
+    users.iter().map(|user| json!(user)).collect()
 }
 
 fn parse_summary(text: &str) -> (Vec<String>, Vec<String>, usize) {
-    let AnswersFile { batches, errors, skipped_users, .. } =
+    let AnswersFile { users, errors, skipped_users, .. } =
         parse(text.as_bytes(), "f", TextEncoding::default()).unwrap();
-    let users = batches.concat().iter().map(|person| person["user"].as_str().unwrap().to_owned()).collect();
+    let users = users.into_iter().map(|person| person.user).collect();
     (users, errors, skipped_users)
 }
 
@@ -96,18 +97,18 @@ fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
 
 #[test]
 fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
-    let AnswersFile { batches, errors, skipped_users, .. } =
+    let AnswersFile { users, errors, skipped_users, .. } =
         parse(include_bytes!("answers.xlsx"), "f", TextEncoding::default()).unwrap();
     let answer = |question: &str, answer: &str| json!({ "question": question, "answer": answer });
     assert_eq!(
-        batches,
-        [[
+        json!(users),
+        json!([
             json!({ "user": "bob", "answers": [
                 answer("In which town did your parents meet?", "Köln"),
                 answer("What was the name of your first pet?", "Rex, the dog"),
             ] }),
             json!({ "user": "1001", "answers": [answer("Which year?", "1984")] }),
-        ]]
+        ])
     );
     assert_eq!((errors.len(), skipped_users), (1, 1));
     assert!(errors[0].starts_with("line 8: the spreadsheet stores this as a date"), "{errors:?}");
@@ -128,7 +129,7 @@ fn many_people_come_in_batches() {
     let many: String = (0..250).map(|number| format!("q,u{number},a\n")).collect();
     let answers =
         parse(format!("question,user,answer\n{many}").as_bytes(), "f", TextEncoding::default()).unwrap();
-    assert_eq!(answers.batches.iter().map(Vec::len).collect::<Vec<_>>(), [100, 100, 50]);
+    assert_eq!(answers.batches().iter().map(Vec::len).collect::<Vec<_>>(), [100, 100, 50]);
     assert_eq!(answers.user_count(), 250);
 }
 
@@ -157,11 +158,11 @@ fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_name
     }
     sheet.write(1, 9, "a note").unwrap().write(1_048_575, 16_383, " ").unwrap();
     book.add_worksheet().set_name("Sales").unwrap().write(0, 0, "user").unwrap();
-    let AnswersFile { batches, errors, warnings, .. } =
+    let AnswersFile { users, errors, warnings, .. } =
         parse(&book.save_to_buffer().unwrap(), "f", TextEncoding::default()).unwrap();
     assert_eq!(
-        batches,
-        [[json!({ "user": "001", "answers": [{ "question": "Postcode?", "answer": "01067" }] })]]
+        json!(users),
+        json!([json!({ "user": "001", "answers": [{ "question": "Postcode?", "answer": "01067" }] })])
     );
     assert!(
         errors.len() == 2 && errors.iter().all(|fault| fault.contains("displays it differently")),
@@ -186,7 +187,7 @@ fn maximum_answer_count_fits_mebibyte_requests() {
     let table = format!("user,question,answer\n{}", ["a", "b", "c", "d"].map(lines).concat());
     let answers = parse(table.as_bytes(), "f", TextEncoding::default()).unwrap();
     assert_eq!((answers.user_count(), answers.skipped_users), (4, 0));
-    assert!(answers.batches.iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
+    assert!(answers.batches().iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
 }
 
 #[test]
@@ -256,4 +257,24 @@ fn a_workbook_is_measured_unpacked() {
     let bytes = include_bytes!("answers.xlsx");
     assert!(workbook::exceeds_unpacked_size(bytes, bytes.len() as u64));
     assert!(!workbook::exceeds_unpacked_size(bytes, 1 << 20));
+}
+
+#[test]
+fn what_is_small_in_a_file_but_large_in_memory_is_refused() {
+    let positions = ColumnPositions { columns: [0, 1, 2], duplicate_name: None };
+    let endless = (1..).map(|line| InputRow { line, cells: vec![Err("unreadable")] });
+    let error = group_by_user(Table { header: positions, width: None, rows: Box::new(endless) }).err();
+    assert!(error.unwrap().starts_with("there are more than 1000000 rows"));
+
+    let wide = format!("user,question,answer\nbob,q,a{}\neve,q,a\n", ",".repeat(20_000));
+    let (users, errors, _) = parse_summary(&wide);
+    assert_eq!(users, ["eve"]);
+    assert!(errors[0].starts_with("line 2: there are more cells than columns"), "{errors:?}");
+
+    // A workbook stores a repeated text once.
+    let mut book = rust_xlsxwriter::Workbook::new();
+    book.add_worksheet().write_column(0, 0, vec!["x".repeat(30_000); 40]).unwrap();
+    let bytes = book.save_to_buffer().unwrap();
+    assert!(!workbook::exceeds_unpacked_size(&bytes, 1 << 20));
+    assert!(workbook::read_sheets(&bytes, 1).err().unwrap().contains("more than 1 MiB"));
 }
