@@ -170,25 +170,19 @@ impl<S: Sync> FromRequest<S> for CsrfUnchecked<FormData> {
 
 const FORM_CONTENT_TYPE: &str = "application/x-www-form-urlencoded";
 
-/// Reads the whole body, or fails if it is longer than `limit`. The excess is read and dropped, up to a bound, so that
-/// the client can read the response.
-pub(crate) async fn read_limited(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, AppError> {
-    let mut body = body;
+/// Reads the whole body, or fails if it is longer than `limit`.
+pub(crate) async fn read_limited(mut body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, AppError> {
     let mut bytes = Zeroizing::new(Vec::new());
-    let mut total_len = 0_usize;
     while let Some(frame) = body.frame().await {
         let frame =
             frame.map_err(|error| AppError::bad_input(MessageKey("bad-broken-off")).with_cause(error))?;
         let Ok(data) = frame.into_data() else { continue };
-        total_len = total_len.saturating_add(data.len());
-        if total_len > source::MAX_DRAIN_BYTES {
-            break;
+        if bytes.len() + data.len() > limit {
+            return Err(AppError::new(ErrorCode::TooLarge));
         }
-        if total_len <= limit {
-            append_zeroizing(&mut bytes, &data);
-        }
+        append_zeroizing(&mut bytes, &data);
     }
-    if total_len > limit { Err(AppError::new(ErrorCode::TooLarge)) } else { Ok(bytes) }
+    Ok(bytes)
 }
 
 /// Grows by moving to a new buffer and wiping the old one, where `extend` would leave copies behind.

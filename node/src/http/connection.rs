@@ -9,6 +9,7 @@ use crate::http::write_deadline::WriteDeadline;
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
+use futures::{Stream, StreamExt as _};
 use http::{HeaderValue, Request, Response, StatusCode};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
@@ -17,8 +18,11 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use passquorum_containment::{PanicError, contain_async};
 use passquorum_sites::guard_headers;
 use std::convert::Infallible;
+use std::pin::Pin;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::sync::Mutex;
 use tokio::task::JoinHandle;
 use tower::ServiceExt as _;
 
@@ -27,6 +31,9 @@ const HEADER_TIMEOUT: Duration = Duration::from_secs(30);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time limit for a peer that reads nothing of an answer.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long an answer waits for the rest of a refused body: in all, and for each part.
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(30);
+const DRAIN_PAUSE_TIMEOUT: Duration = Duration::from_secs(5);
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 /// The largest Kerberos token of Windows takes 64,000 bytes in a header.
 const MAX_HEADER_BYTES: usize = 72 * 1024;
@@ -40,14 +47,9 @@ where
 {
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(caller.clone());
-        let pending = router.clone().oneshot(request);
+        let pending = respond(router.clone(), request);
         async move {
-            let result = tokio::time::timeout(REQUEST_TIMEOUT, pending).await;
-            let mut response = match result {
-                Ok(Ok(response)) => response,
-                Ok(Err(never)) => match never {},
-                Err(_) => timeout_response(),
-            };
+            let mut response = pending.await;
             guard_headers(response.headers_mut());
             Ok::<_, Infallible>(response)
         }
@@ -68,6 +70,27 @@ where
     if let Err(error) = result {
         tracing::debug!(%error, "a connection ended early");
     }
+}
+
+/// Drops what the handler has left of the body before it answers. Closing the connection on a client that still sends would
+/// lose the answer, such as a 413.
+async fn respond(router: Router, request: Request<Incoming>) -> Response<Body> {
+    let (head, body) = request.into_parts();
+    let body = Arc::new(Mutex::new(body.into_data_stream().fuse()));
+    let lent = Body::from_stream(Pin::new(Arc::clone(&body).lock_owned().await));
+    let pending = router.oneshot(Request::from_parts(head, lent));
+    let Ok(Ok(response)) = tokio::time::timeout(REQUEST_TIMEOUT, pending).await else {
+        return timeout_response();
+    };
+    // A handler that streams its answer may still have the body.
+    if let Ok(mut rest) = body.try_lock() {
+        let _ = tokio::time::timeout(DRAIN_TIMEOUT, drain(&mut *rest)).await;
+    }
+    response
+}
+
+async fn drain(mut body: impl Stream<Item = hyper::Result<Bytes>> + Unpin) {
+    while let Ok(Some(Ok(_))) = tokio::time::timeout(DRAIN_PAUSE_TIMEOUT, body.next()).await {}
 }
 
 fn timeout_response() -> Response<Body> {
@@ -233,6 +256,26 @@ mod tests {
         let (pending, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
         assert!(pending.starts_with("HTTP/1.1 408"), "{pending}");
         assert_eq!(took.as_secs(), REQUEST_TIMEOUT.as_secs());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_client_that_sends_its_whole_body_first_gets_each_refusal() {
+        let body = "x".repeat(3 << 20);
+        let sized = format!("Content-Length: {}\r\n\r\n{body}", body.len());
+        let chunked = format!("Transfer-Encoding: chunked\r\n\r\n{:x}\r\n{body}\r\n0\r\n\r\n", body.len());
+        for (target, status) in [("POST /", 413), ("POST /nothing", 404), ("PUT /", 405)] {
+            for rest in [&sized, &chunked] {
+                let (answer, _) = answer_to(&format!("{target} HTTP/1.1\r\nHost: x\r\n{rest}")).await;
+                assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{target}: {answer}");
+            }
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_refusal_does_not_wait_long_for_a_body_that_does_not_come() {
+        let (answer, took) = answer_to("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
+        assert!(answer.starts_with("HTTP/1.1 405"), "{answer}");
+        assert_eq!(took.as_secs(), DRAIN_PAUSE_TIMEOUT.as_secs());
     }
 
     #[tokio::test(start_paused = true)]

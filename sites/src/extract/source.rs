@@ -16,8 +16,6 @@ const MAX_FORM_BYTES: usize = 64 * 1024;
 const MAX_ADMIN_FORM_BYTES: usize = 1024 * 1024;
 /// A file of contacts, which the confirmation carries in base64.
 const MAX_CONTACTS_FORM_BYTES: usize = 16 * 1024 * 1024;
-/// How much of an oversized body is read and dropped, so that the client gets to read the answer.
-pub(crate) const MAX_DRAIN_BYTES: usize = 8 * 1024 * 1024;
 
 /// The maximum size of a form that is sent to this URL, in bytes.
 pub(crate) fn form_limit(uri: &Uri) -> usize {
