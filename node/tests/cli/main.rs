@@ -42,6 +42,7 @@ mod remote;
 mod reset;
 mod restore_ca;
 mod safeguards;
+mod saved_files;
 mod scheduled_backups;
 mod site_learner;
 mod spe;
