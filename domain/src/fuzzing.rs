@@ -12,6 +12,7 @@ use crate::config::{ConfigChange, RealmConfig};
 use crate::directory::{ComputerName, DistinguishedName, LoginName};
 use crate::state::command::NewNode;
 use crate::state::label::LabelKey;
+use crate::types::certificates::{CertificateFile, contains_private_key, normalize_ca_pem, normalize_pem};
 use crate::types::ids::{Revision, TicketId};
 use passquorum_offline::code::{Challenge, ResponseCode};
 use passquorum_offline::record::{ComputerEnrolment, OfflineOffer};
@@ -138,6 +139,27 @@ pub fn names(data: &[u8]) {
     }
 }
 
+/// A file of certificates. Those that come out of it can be read again, none is lost when they are put in order, and a private key
+/// never comes along.
+pub fn certificate_files(data: &[u8]) {
+    drop(normalize_pem(data));
+    if let Some(pem) = std::str::from_utf8(data).ok().and_then(|text| normalize_ca_pem(text).ok()) {
+        assert!(!contains_private_key(&pem), "{pem}");
+        assert_eq!(normalize_ca_pem(&pem).as_ref(), Ok(&pem));
+    }
+    let Ok(found) = CertificateFile::parse(data) else { return };
+    let mut all = CertificateFile { der: found.der.clone(), had_key: false };
+    assert_eq!(CertificateFile::parse(found.to_pem().as_bytes()).as_ref(), Ok(&all));
+
+    let first = found.der.first().expect("a file without certificates is refused").clone();
+    let (_, leaf) = x509_parser::parse_x509_certificate(&first).expect("only certificates are taken");
+    let mut chain = found.into_chain(leaf.public_key().raw);
+    assert_eq!(chain.first(), Some(&first));
+    chain.sort();
+    all.der.sort();
+    assert_eq!(chain, all.der);
+}
+
 #[cfg(test)]
 #[path = "../../tests/fuzz/replay.rs"]
 mod replay;
@@ -252,6 +274,11 @@ pub(crate) mod tests {
         let typed = "CORP\\lap1$\n3NQK8-NZQMG\nsxjm 8ypn g3ol".to_owned();
         let seeds = [("computer", computer), ("realm", realm), ("typed", typed)];
         replay("offline", offline, seeds.map(|(name, text)| (name, text.into_bytes())).into());
+    }
+
+    #[test]
+    fn every_input_of_certificate_files_passes() {
+        replay("certificate_files", certificate_files, Vec::new());
     }
 
     #[test]

@@ -1,7 +1,8 @@
-//! Plain types that all other modules use: ids, times, addresses, bytes, sealed values, languages, error codes and findings.
+//! Plain types that all other modules use: ids, times, addresses, bytes, certificates, sealed values, languages, error codes and findings.
 
 pub mod address;
 pub mod blob;
+pub mod certificates;
 pub mod contact_kind;
 pub mod document;
 pub mod error_code;

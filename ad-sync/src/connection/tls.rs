@@ -3,9 +3,9 @@
 
 mod p521;
 
+use passquorum_domain::types::certificates::{CertificateFile, ParseCertificateError};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::tls_failure::TlsFailure;
-use passquorum_text::{CertificateFile, ParseCertificateError};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};

@@ -5,7 +5,7 @@
 //! keeps working.
 
 use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig};
-use passquorum_text::{contains_private_key, normalize_ca_pem};
+use crate::types::certificates::{contains_private_key, normalize_ca_pem};
 use std::collections::BTreeSet;
 
 /// Validation of the configuration refuses a text without this marker anyway.

@@ -44,7 +44,8 @@ impl LdapsSettings {
 
 fn trusted_certificates(ca_pem: &str) -> BTreeSet<String> {
     // The same certificates may have been saved in another form before.
-    let normalized = passquorum_text::CertificateFile::parse(ca_pem.as_bytes()).map(|found| found.to_pem());
+    let normalized =
+        crate::types::certificates::CertificateFile::parse(ca_pem.as_bytes()).map(|found| found.to_pem());
     let ca_pem = normalized.as_deref().unwrap_or(ca_pem);
     let text = |part: &str| part.split_whitespace().collect::<String>();
     ca_pem.split(PEM_END).map(text).filter(|part| !part.is_empty()).collect()

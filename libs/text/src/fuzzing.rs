@@ -3,9 +3,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::certificates::{CertificateFile, contains_private_key, normalize_ca_pem, normalize_pem};
 use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
-use crate::der;
 use crate::fold::strip_invisible;
 use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
 use crate::pasted::{
@@ -50,27 +48,6 @@ fn read_lines(data: &[u8]) -> Result<Vec<String>, LineError> {
     Ok(output)
 }
 
-/// A file of certificates. Those that come out of it can be read again, none is lost when they are put in order, and a private key
-/// never comes along.
-pub fn certificate_files(data: &[u8]) {
-    drop(normalize_pem(data));
-    if let Some(pem) = std::str::from_utf8(data).ok().and_then(|text| normalize_ca_pem(text).ok()) {
-        assert!(!contains_private_key(&pem), "{pem}");
-        assert_eq!(normalize_ca_pem(&pem).as_ref(), Ok(&pem));
-    }
-    let Ok(found) = CertificateFile::parse(data) else { return };
-    let mut all = CertificateFile { der: found.der.clone(), had_key: false };
-    assert_eq!(CertificateFile::parse(found.to_pem().as_bytes()).as_ref(), Ok(&all));
-
-    let first = found.der.first().expect("a file without certificates is refused").clone();
-    let public_key = der::parse_certificate(&first).expect("a certificate has a public key").public_key;
-    let mut chain = found.into_chain(public_key);
-    assert_eq!(chain.first(), Some(&first));
-    chain.sort();
-    all.der.sort();
-    assert_eq!(chain, all.der);
-}
-
 #[cfg(test)]
 #[path = "../../../tests/fuzz/replay.rs"]
 mod replay;
@@ -83,10 +60,5 @@ mod tests {
     #[test]
     fn every_input_of_texts_passes() {
         replay("texts", texts, Vec::new());
-    }
-
-    #[test]
-    fn every_input_of_certificate_files_passes() {
-        replay("certificate_files", certificate_files, Vec::new());
     }
 }

@@ -1,14 +1,12 @@
 //! Reads texts from users, whatever editor, shell or spreadsheet wrote them.
 //!
 //! All files and standard input go through [`decode`]. It returns plain UTF-8 without byte order marks, in which each
-//! line ends with `\n`. [`LineReader`] follows the same rules for files that are too large for memory. [`CertificateFile`]
-//! reads files with certificates. All comparisons of texts that may be written differently use [`fold_case`].
+//! line ends with `\n`. [`LineReader`] follows the same rules for files that are too large for memory.
+//! All comparisons of texts that may be written differently use [`fold_case`].
 //! [`chunks`] spreads a long text over the values of an attribute.
 
-mod certificates;
 pub mod chunks;
 mod decode;
-mod der;
 mod fold;
 #[cfg(any(test, fuzzing))]
 #[doc(hidden)]
@@ -17,9 +15,6 @@ mod lines;
 mod lookalike;
 mod pasted;
 
-pub use certificates::{
-    CertificateFile, ParseCertificateError, contains_private_key, normalize_ca_pem, normalize_pem,
-};
 pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as, is_misread_utf8};
 pub use fold::{
     eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, lookalike_forms,

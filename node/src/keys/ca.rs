@@ -15,10 +15,10 @@ pub use trust_anchor::trust_file;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use passquorum_domain::types::certificates::CertificateFile;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
-use passquorum_text::CertificateFile;
 use rcgen::{
     BasicConstraints, CertificateParams, CertificateSigningRequestParams, DistinguishedName, DnType,
     ExtendedKeyUsagePurpose, IsCa, Issuer, KeyIdMethod, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256,

@@ -3,7 +3,8 @@
 use p12_keystore::error::Error;
 use p12_keystore::{Pkcs12Archive, Pkcs12Limits};
 use passquorum_containment::contain;
-use passquorum_text::{CertificateFile, ParseCertificateError, lookalike_forms};
+use passquorum_domain::types::certificates::{CertificateFile, ParseCertificateError};
+use passquorum_text::lookalike_forms;
 use zeroize::Zeroizing;
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]

@@ -325,7 +325,9 @@ async fn the_alias_is_the_netbios_name_unless_one_is_entered() {
 
 #[tokio::test]
 async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_presented() {
-    let ca = passquorum_text::CertificateFile::parse(include_bytes!("authorities/one.pem")).unwrap();
+    let ca =
+        passquorum_domain::types::certificates::CertificateFile::parse(include_bytes!("authorities/one.pem"))
+            .unwrap();
     let file = ("ca_file", "ca.cer", ca.der[0].as_slice());
     for (is_early, server) in [(true, "dns://corp.example"), (false, "ldaps://dc1.corp.example")] {
         let world = World::with(RealmConfig::empty());

@@ -1,4 +1,4 @@
 //! Files of certificates, in every form that people have them in.
 #![no_main]
 
-libfuzzer_sys::fuzz_target!(|data: &[u8]| passquorum_text::fuzzing::certificate_files(data));
+libfuzzer_sys::fuzz_target!(|data: &[u8]| passquorum_domain::fuzzing::certificate_files(data));

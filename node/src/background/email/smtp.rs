@@ -374,8 +374,8 @@ fn starttls_parameters(server: &SmtpServer) -> Result<TlsParameters, String> {
         builder = builder.certificate_store(CertificateStore::None);
         let unreadable =
             |error: &dyn std::fmt::Display| format!("its CA certificates cannot be read: {error}");
-        let plain =
-            passquorum_text::normalize_ca_pem(&server.authorities).map_err(|error| unreadable(&error))?;
+        let plain = passquorum_domain::types::certificates::normalize_ca_pem(&server.authorities)
+            .map_err(|error| unreadable(&error))?;
         let certificate = Certificate::from_pem(plain.as_bytes()).map_err(|error| unreadable(&error))?;
         builder = builder.add_root_certificate(certificate);
     }

@@ -82,7 +82,7 @@ fn operator_command(env: &NodeEnv, action: Action) -> Command {
 /// Reads the files of the operator's own CA.
 pub(super) fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
     let certificate = input_file::read_ca_certificates(certificate)?;
-    let key = passquorum_text::normalize_pem(&secret_file::read(key)?)
+    let key = passquorum_domain::types::certificates::normalize_pem(&secret_file::read(key)?)
         .map_err(|error| CliError::usage(format!("--authority-key: {error}")))?;
     NewCa::import(&certificate, &Zeroizing::new(key), SystemClock.now())
         .map_err(|error| CliError::usage(error.to_string()))

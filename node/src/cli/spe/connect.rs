@@ -9,7 +9,7 @@ use http::{Request, Response};
 use http_body_util::Full;
 use passquorum_client::proxy::ProxyChoice;
 use passquorum_client::target_url::TargetUrl;
-use passquorum_text::CertificateFile;
+use passquorum_domain::types::certificates::CertificateFile;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::ring;

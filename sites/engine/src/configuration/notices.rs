@@ -255,7 +255,10 @@ fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
 }
 
 fn check_trust(connection: &DomainConnection) -> Option<Finding> {
-    let trusted = passquorum_text::CertificateFile::parse(connection.ldaps()?.authorities.as_bytes()).ok()?;
+    let trusted = passquorum_domain::types::certificates::CertificateFile::parse(
+        connection.ldaps()?.authorities.as_bytes(),
+    )
+    .ok()?;
     trusted.has_pinned_certificate().then(|| {
         let message = format!(
             "The connection {} trusts a controller's own certificate instead of its CA, so it fails when that certificate is renewed. Windows renews it six weeks before it expires.",

@@ -11,12 +11,12 @@ use passquorum_domain::config::{
 };
 use passquorum_domain::directory::{CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DistinguishedName};
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::certificates::CertificateFile;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::settings::connection as settings;
-use passquorum_text::CertificateFile;
 
 pub(crate) const CA_CERTS_FIELD: &str = "authorities";
 pub(crate) const CA_FILE_FIELD: &str = "ca_file";

@@ -7,8 +7,8 @@ use crate::admin::form::inputs::{EditInput, FormSection};
 use passquorum_domain::directory::{ControllerAddress, START_TLS_SCHEME};
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::ports::discovery::{DiscoveredDomain, certificate_fingerprint};
+use passquorum_domain::types::certificates::CertificateFile;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_text::CertificateFile;
 
 const DOMAIN_FIELD: &str = "domain";
 /// A hidden field. It says that the trusted CAs of the form came from the network: `ca`, or `own` for a controller's own certificate.

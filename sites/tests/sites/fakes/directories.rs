@@ -46,8 +46,11 @@ impl DirectoryProvider for OneDomain {
         let unreachable = || FakeHost::error("discover", DirectoryErrorKind::Unreachable, RetrySafety::Safe);
         let is_openldap = name.host() == "ldap.corp.example";
         let found = || {
-            let chain =
-                passquorum_text::CertificateFile::parse(include_bytes!("../authorities/other.pem")).ok()?.der;
+            let chain = passquorum_domain::types::certificates::CertificateFile::parse(include_bytes!(
+                "../authorities/other.pem"
+            ))
+            .ok()?
+            .der;
             let (kind, address) = if is_openldap {
                 (DirectoryKind::Openldap, name.clone())
             } else {

@@ -49,7 +49,9 @@ fn read_tree(
     defaults: Option<SafeDefaults>,
 ) -> Result<ParsedTree, CliError> {
     let tree = input_file::read_tree(folder)?;
-    for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::contains_private_key(text)) {
+    for (file, _) in
+        tree.0.iter().filter(|(_, text)| passquorum_domain::types::certificates::contains_private_key(text))
+    {
         eprint_line(&format!(
             "{file} contains a private key, which was ignored; remove it from the file too"
         ));

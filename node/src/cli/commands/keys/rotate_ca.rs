@@ -84,7 +84,7 @@ fn build_request(args: &RotateCaArgs) -> Result<Value, CliError> {
         return Ok(json!({ "action": "begin", "stolen": args.stolen }));
     };
     let certificate = input_file::read_ca_certificates(certificate)?;
-    let key = passquorum_text::normalize_pem(&secret_file::read(key)?)
+    let key = passquorum_domain::types::certificates::normalize_pem(&secret_file::read(key)?)
         .map_err(|error| CliError::usage(format!("--authority-key: {error}")))?;
     Ok(
         json!({ "action": "begin", "stolen": args.stolen, "authority": { "certificate": certificate, "key": key } }),

@@ -1,11 +1,15 @@
 //! Reads certificates in all common forms: PEM, also when an editor or the clipboard has changed it; DER, which Windows
 //! exports; and PKCS#7. Everything else in the file is left out, above all private keys.
 
-use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, decode};
-use crate::der::{self, FileContent};
+mod content;
+
 use base64::Engine as _;
 use base64::alphabet::STANDARD;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use content::{FileContent, classify_first, parse_certificate};
+use passquorum_text::{DecodeTextError, decode};
+use pem::{EncodeConfig, LineEnding, Pem};
+use x509_parser::certificate::X509Certificate;
 
 const PEM_BEGIN: &str = "-----BEGIN ";
 const PEM_END: &str = "-----END ";
@@ -89,8 +93,8 @@ impl CertificateFile {
                 // In a `TRUSTED CERTIFICATE`, OpenSSL's trust settings follow the certificate.
                 "CERTIFICATE" | "X509 CERTIFICATE" | "PKCS7" | "CMS" | "TRUSTED CERTIFICATE" => {
                     let der = from_base64(body).unwrap_or_default();
-                    let first = der::classify_first(&der)
-                        .filter(|(_, after)| after.is_empty() || label.starts_with('T'));
+                    let first =
+                        classify_first(&der).filter(|(_, after)| after.is_empty() || label.starts_with('T'));
                     first.map(|(first, _)| self.add_content(first)).transpose()?;
                     if self.der.len() == count_before {
                         return Err(ParseCertificateError::Damaged { line });
@@ -113,7 +117,7 @@ impl CertificateFile {
     fn add_der(&mut self, bytes: &[u8]) -> Result<(), ParseCertificateError> {
         let mut remaining = bytes;
         while !remaining.trim_ascii().is_empty() {
-            let (first, after) = der::classify_first(remaining).ok_or(ParseCertificateError::Truncated)?;
+            let (first, after) = classify_first(remaining).ok_or(ParseCertificateError::Truncated)?;
             self.add_content(first)?;
             remaining = after;
         }
@@ -122,8 +126,7 @@ impl CertificateFile {
 
     fn add_content(&mut self, content: FileContent<'_>) -> Result<(), ParseCertificateError> {
         match content {
-            FileContent::Certificate(der) => self.der.push(der.to_vec()),
-            FileContent::Signed(list) => self.der.extend(list.into_iter().map(<[u8]>::to_vec)),
+            FileContent::Certificates(list) => self.der.extend(list.into_iter().map(<[u8]>::to_vec)),
             FileContent::PrivateKey => self.had_key = true,
             FileContent::KeyStore => return Err(ParseCertificateError::KeyStore),
             FileContent::Other => {}
@@ -133,30 +136,21 @@ impl CertificateFile {
 
     #[must_use]
     pub fn to_pem(&self) -> String {
-        let mut pem = String::new();
-        for der in &self.der {
-            pem.push_str("-----BEGIN CERTIFICATE-----\n");
-            let body = LENIENT_BASE64.encode(der);
-            let mut remaining = body.as_str();
-            while !remaining.is_empty() {
-                let (line, after) = remaining.split_at_checked(64).unwrap_or((remaining, ""));
-                pem.push_str(line);
-                pem.push('\n');
-                remaining = after;
-            }
-            pem.push_str("-----END CERTIFICATE-----\n");
-        }
-        pem
+        let config = EncodeConfig::new().set_line_ending(LineEnding::LF);
+        self.der
+            .iter()
+            .map(|der| pem::encode_config(&Pem::new("CERTIFICATE", der.as_slice()), config))
+            .collect()
     }
 
     /// Whether it has a server's certificate without the CA that issued it. Such trust ends when the server renews it.
     #[must_use]
     pub fn has_pinned_certificate(&self) -> bool {
         let (cas, servers): (Vec<_>, Vec<_>) =
-            self.der.iter().filter_map(|der| der::parse_certificate(der)).partition(|parts| parts.is_ca);
+            self.der.iter().filter_map(|der| parse_certificate(der)).partition(is_ca);
         servers
             .iter()
-            .any(|server| server.issuer != server.subject && cas.iter().all(|ca| ca.subject != server.issuer))
+            .any(|server| !names_issuer(server, server) && !cas.iter().any(|ca| names_issuer(server, ca)))
     }
 
     /// Sorts the certificates as a server sends them. The one with this public key (in the encoding of certificates)
@@ -165,15 +159,15 @@ impl CertificateFile {
     #[must_use]
     pub fn into_chain(mut self, public_key: &[u8]) -> Vec<Vec<u8>> {
         let is_leaf =
-            |der: &Vec<u8>| der::parse_certificate(der).is_some_and(|parts| parts.public_key == public_key);
+            |der: &Vec<u8>| parse_certificate(der).is_some_and(|leaf| leaf.public_key().raw == public_key);
         let mut chain: Vec<Vec<u8>> = Vec::with_capacity(self.der.len());
         let mut next = self.der.iter().position(is_leaf);
         while let Some(index) = next {
             let certificate = self.der.remove(index);
             let is_issuer = |der: &Vec<u8>| {
-                let parent = der::parse_certificate(der);
-                let child = der::parse_certificate(&certificate);
-                parent.zip(child).is_some_and(|(parent, child)| parent.subject == child.issuer)
+                let parent = parse_certificate(der);
+                let child = parse_certificate(&certificate);
+                parent.zip(child).is_some_and(|(parent, child)| names_issuer(&child, &parent))
             };
             next = self.der.iter().position(is_issuer);
             chain.push(certificate);
@@ -181,6 +175,15 @@ impl CertificateFile {
         chain.extend(self.der);
         chain
     }
+}
+
+fn names_issuer(child: &X509Certificate<'_>, parent: &X509Certificate<'_>) -> bool {
+    child.issuer().as_raw() == parent.subject().as_raw()
+}
+
+fn is_ca(certificate: &X509Certificate<'_>) -> bool {
+    // A root of version 1 has no extensions.
+    certificate.is_ca() || (certificate.extensions().is_empty() && names_issuer(certificate, certificate))
 }
 
 /// Converts CAs to the form for the configuration: certificates in plain PEM without private keys. A text that
@@ -202,7 +205,7 @@ fn is_plain_pem(text: &str) -> bool {
     while let Ok(Some(PemBlock { label, body, .. })) = blocks.next_block() {
         only_certificates &= label == "CERTIFICATE" && body.lines().all(|line| line.trim() == line);
     }
-    let has_odd_ends = text.replace("\r\n", "\n").contains(['\r', BYTE_ORDER_MARK]);
+    let has_odd_ends = text.replace("\r\n", "\n").contains(['\r', '\u{feff}']);
     only_certificates && blocks.remaining != text && !has_odd_ends && separate_markers(text) == text
 }
 
