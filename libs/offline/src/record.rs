@@ -2,6 +2,7 @@
 
 use crate::code::Challenge;
 use crate::keys::PublicKey;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// The name of a computer's point, directly below its account.
 pub const POINT_NAME: &str = "passquorum-offline";
@@ -110,11 +111,8 @@ impl ComputerEnrolment {
 /// The link in a computer's QR code. `computer` is the name of its account, without the `$`.
 #[must_use]
 pub fn challenge_url(origin: &str, computer: &str, challenge: Challenge) -> String {
-    let escape = |byte: u8| match byte {
-        b'-' | b'_' | b'.' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    let computer: String = computer.bytes().map(escape).collect();
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+    let computer = utf8_percent_encode(computer, ESCAPED);
     format!(
         "{}{PAGE_PATH}?computer={computer}&challenge={}",
         origin.trim_end_matches('/'),

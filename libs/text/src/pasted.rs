@@ -1,6 +1,7 @@
 //! Reads names, lists and links that were copied from an email program, a browser, a spreadsheet or a document.
 
 use crate::fold::strip_invisible;
+use percent_encoding::{AsciiSet, utf8_percent_encode};
 use std::collections::BTreeSet;
 
 const VALUE_SEPARATORS: [char; 6] = [',', ';', '\t', '\u{60c}', '\u{3001}', '\u{ff0c}'];
@@ -106,17 +107,9 @@ pub fn read_pasted_link(text: &str) -> String {
         .into_iter()
         .find_map(|scheme| Some((scheme, link.strip_prefix(scheme)?)));
     let Some((scheme, rest)) = parts.filter(|_| !has_several) else { return text.trim().to_owned() };
-    let mut encoded = scheme.to_owned();
-    let mut is_after_host = false;
-    for character in rest.chars() {
-        is_after_host |= matches!(character, '/' | '?' | '#');
-        if is_after_host && (character == ' ' || !character.is_ascii()) {
-            encoded.extend(character.encode_utf8(&mut [0; 4]).bytes().map(|byte| format!("%{byte:02X}")));
-        } else {
-            encoded.push(character);
-        }
-    }
-    encoded
+    const SPACE: &AsciiSet = &AsciiSet::EMPTY.add(b' ');
+    let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+    format!("{scheme}{host}{}", utf8_percent_encode(path, SPACE))
 }
 
 /// A line without the bullet or number of a list, such as `- ` or `1. `.
