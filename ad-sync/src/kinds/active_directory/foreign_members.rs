@@ -134,9 +134,7 @@ async fn read_members(connection: &LdapConnection, group: &str) -> Result<Vec<Se
 pub(crate) fn parse_sid(extended_dn: &str) -> Option<SecurityId> {
     let mut ids = extended_dn.split(';').take_while(|part| part.starts_with('<'));
     let hex = ids.find_map(|part| part.strip_circumfix("<SID=", '>'))?;
-    let bytes =
-        (0..hex.len()).step_by(2).map(|start| u8::from_str_radix(hex.get(start..start + 2)?, 16).ok());
-    bytes.collect::<Option<Vec<u8>>>().map(SecurityId)
+    data_encoding::HEXLOWER_PERMISSIVE.decode(hex.as_bytes()).ok().map(SecurityId)
 }
 
 #[cfg(test)]

@@ -105,8 +105,7 @@ impl FromStr for HexHash {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let byte = |offset: usize| u8::from_str_radix(text.get(offset..offset + 2)?, 16).ok();
-        let bytes: Option<Vec<u8>> = (0..text.len()).step_by(2).map(byte).collect();
+        let bytes = data_encoding::HEXLOWER_PERMISSIVE.decode(text.as_bytes()).ok();
         let hash = bytes.and_then(|bytes| bytes.try_into().ok());
         hash.map(|hash| Self(KeyedHash(hash))).ok_or("the URL does not refer to a user; enter the name again")
     }
