@@ -3,7 +3,6 @@
 
 use crate::host::shutdown::ShutdownSignal;
 use passquorum_domain::ports::{ClusterStatus, Consensus};
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -51,24 +50,8 @@ fn render_xml(name: &str, primary: bool) -> String {
          <!-- Written by passquorum. Editing this file has no effect. -->\n\
          <settings>\n  <setting name=\"instanceName\" value=\"{}\" />\n  <setting name=\"role\" value=\"{role}\" />\n\
          </settings>\n",
-        escape_xml(name)
+        quick_xml::escape::escape(name)
     )
-}
-
-fn escape_xml(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '<' => out.push_str("&lt;"),
-            '&' => out.push_str("&amp;"),
-            '"' => out.push_str("&quot;"),
-            c if c.is_control() => {
-                let _ = write!(out, "&#{};", u32::from(c));
-            }
-            c => out.push(c),
-        }
-    }
-    out
 }
 
 /// Writes to a temporary name and renames, so that a reader always finds the complete file.
@@ -93,7 +76,8 @@ mod tests {
             tokio::spawn(keep_updated(path.clone(), "n<1>".into(), Arc::new(FakeConsensus::default()), stop));
         let says = |role: &str| {
             let line = format!("<setting name=\"role\" value=\"{role}\" />");
-            fs::read_to_string(&path).is_ok_and(|text| text.contains(&line) && text.contains("\"n&lt;1>\""))
+            fs::read_to_string(&path)
+                .is_ok_and(|text| text.contains(&line) && text.contains("\"n&lt;1&gt;\""))
         };
         let written = async {
             while !says("Primary") {
