@@ -1,8 +1,9 @@
 //! Network addresses as operators write them. Nothing here resolves a name.
 
+use ipnet::IpNet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::net::{IpAddr, Ipv6Addr};
 use std::str::FromStr;
 
 /// A host and a port.
@@ -192,52 +193,26 @@ impl FromStr for SiteUrl {
 /// An address, or the network of a prefix: `10.0.0.7`, `10.0.0.0/8`, `2001:db8::/32`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct IpNetwork {
-    address: IpAddr,
-    prefix: u8,
-}
+pub struct IpNetwork(IpNet);
 
 impl IpNetwork {
     /// Whether it contains an address. An IPv4 address in IPv6 form counts as IPv4.
     #[must_use]
     pub fn contains(&self, address: IpAddr) -> bool {
-        match (self.address, address.to_canonical()) {
-            (IpAddr::V4(network), IpAddr::V4(other)) => {
-                let diff = u128::from(network.to_bits() ^ other.to_bits());
-                diff.checked_shr(32 - u32::from(self.prefix)).unwrap_or(0) == 0
-            }
-            (IpAddr::V6(network), IpAddr::V6(other)) => {
-                let diff = network.to_bits() ^ other.to_bits();
-                diff.checked_shr(128 - u32::from(self.prefix)).unwrap_or(0) == 0
-            }
-            _ => false,
-        }
+        self.0.contains(&address.to_canonical())
     }
 
     /// A warning for a host's address with the prefix of its network, as `ip address` prints it.
     #[must_use]
     pub fn host_bits_warning(&self) -> Option<String> {
-        let zeros = match self.address {
-            IpAddr::V4(address) => address.to_bits().trailing_zeros(),
-            IpAddr::V6(address) => address.to_bits().trailing_zeros(),
-        };
-        (zeros < u32::from(Self::max_prefix_len(self.address) - self.prefix))
-            .then(|| format!("{self} means its whole network; for one host, write {}", self.address))
+        (self.0.addr() != self.0.network())
+            .then(|| format!("{self} means its whole network; for one host, write {}", self.0.addr()))
     }
 
     /// Its first and last address.
     #[must_use]
     pub fn range(&self) -> (IpAddr, IpAddr) {
-        match self.address {
-            IpAddr::V4(address) => {
-                let hosts = Ipv4Addr::from_bits(u32::MAX.checked_shr(u32::from(self.prefix)).unwrap_or(0));
-                (IpAddr::V4(address & !hosts), IpAddr::V4(address | hosts))
-            }
-            IpAddr::V6(address) => {
-                let hosts = Ipv6Addr::from_bits(u128::MAX.checked_shr(u32::from(self.prefix)).unwrap_or(0));
-                (IpAddr::V6(address & !hosts), IpAddr::V6(address | hosts))
-            }
-        }
+        (self.0.network(), self.0.broadcast())
     }
 
     /// Why it is probably not the network that was meant.
@@ -246,7 +221,7 @@ impl IpNetwork {
         const PRIVATE: [&str; 6] =
             ["10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "fc00::/7", "fe80::/10"];
         let (first, last) = self.range();
-        let is_wide = self.prefix < if first.is_ipv4() { 16 } else { 29 };
+        let is_wide = self.0.prefix_len() < if first.is_ipv4() { 16 } else { 29 };
         let is_private = PRIVATE
             .iter()
             .filter_map(|text| text.parse::<Self>().ok())
@@ -265,26 +240,22 @@ impl IpNetwork {
     /// Whether it has every IPv4 or every IPv6 address.
     #[must_use]
     pub fn is_unrestricted(&self) -> bool {
-        self.prefix == 0
-    }
-
-    fn max_prefix_len(address: IpAddr) -> u8 {
-        if address.is_ipv4() { 32 } else { 128 }
+        self.0.prefix_len() == 0
     }
 }
 
 impl From<IpAddr> for IpNetwork {
     fn from(address: IpAddr) -> Self {
-        Self { address, prefix: Self::max_prefix_len(address) }
+        Self(address.into())
     }
 }
 
 impl fmt::Display for IpNetwork {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.prefix == Self::max_prefix_len(self.address) {
-            write!(f, "{}", self.address)
+        if self.0.prefix_len() == self.0.max_prefix_len() {
+            write!(f, "{}", self.0.addr())
         } else {
-            write!(f, "{}/{}", self.address, self.prefix)
+            write!(f, "{}", self.0)
         }
     }
 }
@@ -299,13 +270,12 @@ impl FromStr for IpNetwork {
         let (address, prefix) =
             text.split_once('/').map_or((text, None), |(address, prefix)| (address, Some(prefix)));
         let address: IpAddr = address.parse().map_err(|_| error)?;
-        let max_len = Self::max_prefix_len(address);
         let is_digits = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         let prefix = match prefix {
-            None => max_len,
+            None => return Ok(address.into()),
             Some(text) => Some(text).filter(is_digits).and_then(|text| text.parse().ok()).ok_or(error)?,
         };
-        if prefix <= max_len { Ok(Self { address, prefix }) } else { Err(error) }
+        IpNet::new(address, prefix).map(Self).map_err(|_| error)
     }
 }
 
