@@ -1,5 +1,7 @@
 //! Reads the few values in BER that the LDAP library does not read for us.
 
+use x509_parser::asn1_rs::{Any, FromDer as _};
+
 pub(super) const INTEGER: u8 = 0x02;
 pub(super) const OCTET_STRING: u8 = 0x04;
 const ENUMERATED: u8 = 0x0a;
@@ -29,16 +31,8 @@ pub(crate) fn parse_policy_error(value: &[u8]) -> Option<u8> {
 
 /// The content of an element with this tag, and the bytes after it.
 pub(super) fn split_element(bytes: &[u8], tag: u8) -> Option<(&[u8], &[u8])> {
-    let rest = bytes.strip_prefix(&[tag])?;
-    let (&first, rest) = rest.split_first()?;
-    let (length, rest) = if first < 0x80 {
-        (usize::from(first), rest)
-    } else {
-        let (digits, rest) = rest.split_at_checked(usize::from(first & 0x7f))?;
-        let fits = (1..=size_of::<u32>()).contains(&digits.len());
-        (fits.then(|| digits.iter().fold(0, |length, digit| length << 8 | usize::from(*digit)))?, rest)
-    };
-    rest.split_at_checked(length)
+    let (rest, element) = Any::from_der(bytes).ok()?;
+    bytes.starts_with(&[tag]).then_some((element.data, rest))
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
+use x509_parser::asn1_rs::{Any, FromDer as _};
 
 pub(super) const INTEGER: u8 = 0x02;
 pub(super) const BIT_STRING: u8 = 0x03;
@@ -15,17 +16,8 @@ pub(super) const CONTEXT_CLASS: u8 = 0xa0;
 
 /// Splits the first value off: its tag, its content and what follows.
 pub(super) fn split_value(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
-    let ([tag, first], rest) = bytes.split_first_chunk()?;
-    let (length, rest) = match first {
-        0..=0x7f => (usize::from(*first), rest),
-        0x81..=0x83 => {
-            let (digits, rest) = rest.split_at_checked(usize::from(first & 0x7f))?;
-            (digits.iter().fold(0, |length, digit| (length << 8) | usize::from(*digit)), rest)
-        }
-        _ => return None,
-    };
-    let (content, rest) = rest.split_at_checked(length)?;
-    Some((*tag, content, rest))
+    let (rest, value) = Any::from_der(bytes).ok()?;
+    Some((*bytes.first()?, value.data, rest))
 }
 
 /// The content of the first value, if it has this tag.
