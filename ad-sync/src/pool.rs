@@ -116,7 +116,7 @@ impl LdapPool {
             bind_turn: tokio::sync::Mutex::default(),
             metered_turn: tokio::sync::Mutex::default(),
         });
-        tokio::spawn(maintain(Arc::downgrade(&pool)));
+        passquorum_spawn::spawn(maintain(Arc::downgrade(&pool)));
         pool
     }
 

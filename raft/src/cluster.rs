@@ -50,6 +50,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_spawn::spawn_in;
 use passquorum_storage::RaftStore;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
@@ -250,31 +251,31 @@ impl Cluster {
         let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
 
-        tasks.spawn(election::run(Arc::downgrade(&member)));
-        tasks.spawn(leadership::publish(raft, leaders));
-        tasks.spawn(rounds.run(Arc::downgrade(&member)));
-        tasks.spawn(entries.run(Arc::downgrade(&member)));
-        tasks.spawn(status::poll_leader(Arc::downgrade(&member)));
-        tasks.spawn(leader::run(Arc::downgrade(&member)));
-        tasks.spawn(announce::run(Arc::downgrade(&member), address));
+        spawn_in(&mut tasks, election::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, leadership::publish(raft, leaders));
+        spawn_in(&mut tasks, rounds.run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, entries.run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, status::poll_leader(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, leader::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, announce::run(Arc::downgrade(&member), address));
         if !member.peers.overrides.borrow().0.is_empty() {
-            tasks.spawn(peer_addresses::expire_overrides(Arc::clone(&member)));
+            spawn_in(&mut tasks, peer_addresses::expire_overrides(Arc::clone(&member)));
         }
-        tasks.spawn(missed_roles::run(Arc::downgrade(&member)));
-        tasks.spawn(newer_copy::run(Arc::downgrade(&member), positions));
-        tasks.spawn(supersession::run(Arc::downgrade(&member)));
-        tasks.spawn(reverse_stream::run(Arc::downgrade(&member)));
-        tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
-        tasks.spawn(comparison::run(Arc::downgrade(&member)));
-        tasks.spawn(comparison::save_witnesses(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, missed_roles::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, newer_copy::run(Arc::downgrade(&member), positions));
+        spawn_in(&mut tasks, supersession::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, reverse_stream::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, introduction::run(Arc::downgrade(&member), introduction));
+        spawn_in(&mut tasks, comparison::run(Arc::downgrade(&member)));
+        spawn_in(&mut tasks, comparison::save_witnesses(Arc::downgrade(&member)));
         if member.own_engine().is_some() {
-            tasks.spawn(engines::run(Arc::downgrade(&member)));
+            spawn_in(&mut tasks, engines::run(Arc::downgrade(&member)));
         }
-        tasks.spawn(state_publisher::run(Arc::clone(&member), state_sender));
-        tasks.spawn(snapshots::run(Arc::downgrade(&member), states.clone()));
-        tasks.spawn(watch_phase(Arc::clone(&member), phase.clone()));
+        spawn_in(&mut tasks, state_publisher::run(Arc::clone(&member), state_sender));
+        spawn_in(&mut tasks, snapshots::run(Arc::downgrade(&member), states.clone()));
+        spawn_in(&mut tasks, watch_phase(Arc::clone(&member), phase.clone()));
         let service: Arc<dyn PeerService> = Arc::clone(&member) as Arc<dyn PeerService>;
-        tasks.spawn(server::listen(listener, limiter, tls, service));
+        spawn_in(&mut tasks, server::listen(listener, limiter, tls, service));
         Ok(Arc::new(Self { member, states, phase, tasks: StdMutex::new(tasks) }))
     }
 

@@ -49,7 +49,7 @@ where
     let (library, socket) = StdUnixStream::pair()?;
     socket.set_nonblocking(true)?;
     let socket = UnixStream::from_std(socket)?;
-    tokio::spawn(async move {
+    passquorum_spawn::spawn(async move {
         let pending = Mutex::new(PendingRequests::default());
         let (from_controller, to_controller) = tokio::io::split(controller);
         let (from_library, to_library) = socket.into_split();

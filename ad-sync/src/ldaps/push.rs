@@ -122,7 +122,7 @@ impl ChangePusher {
             return;
         };
         state.overload_warning.clear();
-        tokio::spawn(Arc::clone(self).push(slot, user, kind, source_dc));
+        passquorum_spawn::spawn(Arc::clone(self).push(slot, user, kind, source_dc));
     }
 
     /// The result of the last push to each controller.

@@ -198,7 +198,7 @@ impl EmailSender {
             return;
         }
         let Some(attempt) = self.claim(term, &email, permit).await else { return };
-        tokio::spawn(async move { self.attempt_delivery(&email, &config, attempt).await });
+        passquorum_spawn::spawn(async move { self.attempt_delivery(&email, &config, attempt).await });
     }
 
     async fn claim(

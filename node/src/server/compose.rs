@@ -230,45 +230,46 @@ impl Node {
             key_folder: renewal.folder.clone(),
             wrap_key,
         };
-        tasks.spawn(named_task("the check of files", run_until_stopped(files.run(), stop.clone())));
+        spawn_named(&mut tasks, "the check of files", run_until_stopped(files.run(), stop.clone()));
         let probe = readiness_probe::run(Arc::clone(&cluster), config.data.store_dir());
-        tasks.spawn(named_task("the readiness probe", run_until_stopped(probe, stop.clone())));
+        spawn_named(&mut tasks, "the readiness probe", run_until_stopped(probe, stop.clone()));
         let scrub = Arc::clone(&cluster).scrub_snapshots();
-        tasks.spawn(named_task("the check of snapshots", run_until_stopped(scrub, stop.clone())));
+        spawn_named(&mut tasks, "the check of snapshots", run_until_stopped(scrub, stop.clone()));
         if identity.role.holds_keys() {
             let task = handover::run(Arc::clone(&cluster));
-            tasks.spawn(named_task("the handover", run_until_stopped(task, stop.clone())));
+            spawn_named(&mut tasks, "the handover", run_until_stopped(task, stop.clone()));
         }
         let way_in = Arc::clone(&limiter.balancers).run(Arc::clone(&consensus));
-        tasks.spawn(named_task("the load balancers", run_until_stopped(way_in, stop.clone())));
+        spawn_named(&mut tasks, "the load balancers", run_until_stopped(way_in, stop.clone()));
         if let Some(plain) = plain_listener {
             let server =
                 listener::serve(plain, limiter.clone(), PortProtocol::Plain, public.clone(), stop.clone());
-            tasks.spawn(named_task("the HTTP listener", server));
+            spawn_named(&mut tasks, "the HTTP listener", server);
         }
         let tls = PortProtocol::Tls { config: tls, proxy_protocol_from: config.proxy_protocol_from.into() };
-        tasks.spawn(named_task(
+        spawn_named(
+            &mut tasks,
             "the HTTPS listener",
             listener::serve(site_listener, limiter, tls, public, stop.clone()),
-        ));
-        tasks.spawn(named_task("the local socket", admin_socket::serve(socket, local, stop.clone())));
-        tasks.spawn(named_task("the metrics", run_metrics_upkeep(metrics, stop.clone())));
+        );
+        spawn_named(&mut tasks, "the local socket", admin_socket::serve(socket, local, stop.clone()));
+        spawn_named(&mut tasks, "the metrics", run_metrics_upkeep(metrics, stop.clone()));
         let collector = Arc::clone(&health).run_collector();
-        tasks.spawn(named_task("the findings", run_until_stopped(collector, stop.clone())));
+        spawn_named(&mut tasks, "the findings", run_until_stopped(collector, stop.clone()));
         let exchange = {
             let cluster = Arc::clone(&cluster);
             async move { cluster.exchange_health().await }
         };
-        tasks.spawn(named_task("the exchange of findings", run_until_stopped(exchange, stop.clone())));
+        spawn_named(&mut tasks, "the exchange of findings", run_until_stopped(exchange, stop.clone()));
         let upgrade = {
             let cluster = Arc::clone(&cluster);
             async move { cluster.follow_upgrade().await }
         };
-        tasks.spawn(named_task("the upgrade", run_until_stopped(upgrade, stop.clone())));
+        spawn_named(&mut tasks, "the upgrade", run_until_stopped(upgrade, stop.clone()));
         if let Some(path) = config.local_storage {
             let consensus = Arc::clone(&cluster) as _;
             let writer = local_storage::keep_updated(path, config.name.clone(), consensus, stop.clone());
-            tasks.spawn(named_task("Local.storage", writer));
+            spawn_named(&mut tasks, "Local.storage", writer);
         }
         if let Some(leader_tasks) = leader_tasks {
             let mut duties = Duties { tasks: &mut tasks, states: cluster.states(), stop: &stop };
@@ -281,9 +282,9 @@ impl Node {
             duties.spawn("the rotation of keys", Arc::clone(&key_rotation).run(cluster.leadership()));
             let key_receiver = KeyReceiver { realm: identity.realm, wrap_key: keys.wrap, keyring };
             let key_receiver = key_receiver.run(key_rotation, cluster.states(), stop.clone());
-            tasks.spawn(named_task("the key ring", key_receiver));
+            spawn_named(&mut tasks, "the key ring", key_receiver);
         }
-        tasks.spawn(named_task("the certificates", renewal.run(env.entropy, stop)));
+        spawn_named(&mut tasks, "the certificates", renewal.run(env.entropy, stop));
         let site = config.site_url.as_str();
         let peers = config.cluster_address.as_str();
         tracing::info!(node = %identity.node, role = %identity.role, site, peers, "the node is running");
@@ -305,10 +306,10 @@ impl Node {
     pub fn attach_logging(&mut self, log: LogControl) {
         let follow =
             log.follow_rules(self.cluster.node_id(), self.cluster.states(), self.shutdown.subscribe());
-        self.tasks.spawn(named_task("the log", follow));
+        spawn_named(&mut self.tasks, "the log", follow);
         let records =
             audit_log::follow(self.cluster.node_id(), self.cluster.states(), self.shutdown.subscribe());
-        self.tasks.spawn(named_task("the audit's log", records));
+        spawn_named(&mut self.tasks, "the audit's log", records);
     }
 
     /// Reports the node's status to systemd, if systemd started this process.
@@ -328,7 +329,7 @@ impl Node {
             probe,
             self.shutdown.subscribe(),
         );
-        self.tasks.spawn(named_task("systemd's watch", task));
+        spawn_named(&mut self.tasks, "systemd's watch", task);
         Ok(())
     }
 }
@@ -358,9 +359,16 @@ fn open_breach_list(config: &NodeConfig) -> Arc<dyn BreachList> {
     Arc::new(list)
 }
 
-async fn named_task(name: &'static str, task: impl Future<Output = ()>) -> &'static str {
-    task.await;
-    name
+/// Starts a task whose result is its name.
+fn spawn_named(
+    tasks: &mut JoinSet<&'static str>,
+    name: &'static str,
+    task: impl Future<Output = ()> + Send + 'static,
+) {
+    passquorum_spawn::spawn_in(tasks, async move {
+        task.await;
+        name
+    });
 }
 
 /// Runs a leader's duty until the signal to stop, which cancels it.

@@ -188,7 +188,7 @@ pub async fn refresh_with_timeout(app: &App, age: CensusAge) -> CensusStatus {
         };
         refresh(&ports, age).await
     });
-    match listing::within(CENSUS_TIMEOUT, tokio::spawn(work.in_current_span())).await {
+    match listing::within(CENSUS_TIMEOUT, passquorum_spawn::spawn(work.in_current_span())).await {
         None => CensusStatus::InProgress,
         Some(Ok(Ok(()))) => CensusStatus::Fresh,
         Some(Ok(Err(error))) => CensusStatus::Failed(error),

@@ -98,7 +98,7 @@ pub async fn audit_rights(app: &App) -> Result<Arc<RightsAudit>, AppError> {
         }
         Ok::<_, AppError>(())
     };
-    let check = tokio::spawn(Job::current().run(check).in_current_span());
+    let check = passquorum_spawn::spawn(Job::current().run(check).in_current_span());
     if let Some(result) = listing::within(MAX_WAIT, check).await {
         result.map_err(AppError::internal)??;
     }

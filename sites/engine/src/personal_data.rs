@@ -124,7 +124,7 @@ pub async fn erase(
     let ports = ports.clone();
     let name = name.to_owned();
     request_state::invalidate();
-    let erasure = tokio::spawn(async move {
+    let erasure = passquorum_spawn::spawn(async move {
         erase_places(&ports, actor, subject, &name, scope).await.inspect_err(|error| {
             tracing::warn!(%subject, failure = %error, cause = error.cause.as_deref(), "cannot finish an erasure");
         })

@@ -238,7 +238,7 @@ async fn load_usage_stats(context: &AdminContext, config: &RealmConfig) -> Resul
     let period = DateRange::ending_on(calendar.day(context.app.ports.now()), CHART_DAYS);
     let mut counter = Arc::clone(&context.app.day_counter).lock_owned().await;
     // The task outlives a timeout, so that the next visit finds a long first count done.
-    let task = tokio::spawn(async move { counter.count(&*history, calendar, period).await });
+    let task = passquorum_spawn::spawn(async move { counter.count(&*history, calendar, period).await });
     let days = task.await.map_err(|error| HistoryError(error.to_string()))??;
     let chart = |title, number: fn(&DayCount) -> u64| {
         ColumnChart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)

@@ -60,7 +60,7 @@ impl TokenUseCache {
             return;
         }
         let ports = Arc::clone(ports);
-        tokio::spawn(async move {
+        passquorum_spawn::spawn(async move {
             if let Err(error) = ports.commit(Actor::ApiToken(token), Action::NoteTokenUse(token)).await {
                 tracing::debug!(%token, failure = %error, "could not record the use of an API token");
             }

@@ -20,7 +20,7 @@ impl StateLease {
     pub(super) fn is_valid(&self, consensus: &Arc<dyn Consensus>) -> bool {
         let expiry = self.0.get_or_init(|| {
             let (sender, receiver) = watch::channel(Instant::now());
-            tokio::spawn(run_renewals(Arc::downgrade(consensus), sender));
+            passquorum_spawn::spawn(run_renewals(Arc::downgrade(consensus), sender));
             receiver
         });
         Instant::now() < *expiry.borrow()

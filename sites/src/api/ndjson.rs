@@ -29,7 +29,7 @@ where
     let (sender, reports) = mpsc::channel(BUFFERED_LINES);
     let work = Job::current().run(task(sender)).in_current_span();
     let (error_sender, error_receiver) = oneshot::channel();
-    tokio::spawn(async move {
+    passquorum_spawn::spawn(async move {
         if let Err(ProfileTaskError::Failed(error)) = work.await {
             // If the receiver is gone, so is the client.
             let _ = error_sender.send(ApiError::from(error));

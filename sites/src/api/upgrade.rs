@@ -26,7 +26,7 @@ pub(super) async fn finalise_upgrade(
     let request = if body.0.is_empty() { FinaliseRequest::default() } else { body.json()? };
     tracing::info!(actor = ?caller.actor, dry_run = request.dry_run, "finish the upgrade");
     // It must not end between the raise and the users' allowances because the caller has given up.
-    let work = tokio::spawn(async move { finalise(&ports, &caller.actor, &request).await });
+    let work = passquorum_spawn::spawn(async move { finalise(&ports, &caller.actor, &request).await });
     match work.await.map_err(AppError::internal)? {
         Ok(response) => Ok(Json(response)),
         Err(FinaliseError::Raise(error)) => Err(error.into()),

@@ -54,7 +54,7 @@ impl SiteContext {
     async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
         let port = Arc::clone(&self.port);
         let visitor = request_context.visitor();
-        let task = tokio::spawn(async move {
+        let task = passquorum_spawn::spawn(async move {
             if let Err(error) = port.end_run(&visitor, run).await {
                 let request = visitor.request_id();
                 tracing::warn!(%request, failure = %error, "could not end the task that a visitor left; a copy of its cookie stays valid for some minutes");

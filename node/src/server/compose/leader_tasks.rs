@@ -1,7 +1,7 @@
 //! The duties of the leading node for the whole realm, apart from the cluster's own. Every node that holds the realm
 //! key runs these tasks, and each task waits until the node leads.
 
-use super::{named_task, run_until_stopped};
+use super::{run_until_stopped, spawn_named};
 use crate::background::backup::BackupScheduler;
 use crate::background::controllers::ControllerMonitor;
 use crate::background::directory_probe::DirectoryProber;
@@ -42,7 +42,7 @@ impl Duties<'_> {
                 duty.await;
             }
         };
-        self.tasks.spawn(named_task(name, run_until_stopped(task, self.stop.clone())));
+        spawn_named(self.tasks, name, run_until_stopped(task, self.stop.clone()));
     }
 }
 

@@ -83,7 +83,7 @@ pub(super) async fn execute(context: &RunContext<'_>, work: ActivityFuture) -> R
     passquorum_request_cache::clear();
     // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
     // already taken.
-    tokio::spawn(execute_after_command(command, work).instrument(request_log::current_span()))
+    passquorum_spawn::spawn(execute_after_command(command, work).instrument(request_log::current_span()))
         .await
         .unwrap_or_else(|error| {
             tracing::error!(%error, "an activity that runs a command first panicked");

@@ -44,8 +44,9 @@ impl DiscoveryCache {
             return entry.response.clone();
         }
         // It goes on if the visitor leaves.
-        let task =
-            tokio::spawn(discover(ports.clone(), issuer.clone()).instrument(request_log::current_span()));
+        let task = passquorum_spawn::spawn(
+            discover(ports.clone(), issuer.clone()).instrument(request_log::current_span()),
+        );
         let response =
             task.map(|result| result.unwrap_or_else(|error| Err(error.to_string()))).boxed().shared();
         entries.push(DiscoveryEntry { issuer: issuer.clone(), started_at: now, response: response.clone() });

@@ -51,7 +51,7 @@ impl CensusNames {
         let Ok(permit) = Arc::clone(&self.census_lock).try_acquire_owned() else { return };
         let ports = self.ports.clone();
         let (sender, mut receiver) = mpsc::unbounded_channel();
-        tokio::spawn(async move {
+        passquorum_spawn::spawn(async move {
             let _permit = permit;
             for user in unknown {
                 match census::find_logon_name(&ports, user).await {

@@ -56,7 +56,7 @@ pub async fn test_and_save(
         let revision = edit.commit(&ports, actor, &note).await?;
         Ok(TestedSave::Saved(ConfigChangeResponse { revision, plan }))
     };
-    tokio::spawn(crate::users::listing::Job::current().run(save).in_current_span())
+    passquorum_spawn::spawn(crate::users::listing::Job::current().run(save).in_current_span())
         .await
         .map_err(AppError::internal)?
 }

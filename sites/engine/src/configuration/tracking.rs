@@ -294,7 +294,7 @@ async fn track_all(ports: &Ports, members: MemberRefresh) {
 /// Goes on when the administrator stops waiting, since a group may be large.
 fn track_in_background(ports: &Ports, connection: &DomainConnection, names: TrackedNames) -> JoinHandle<()> {
     let (ports, connection) = (ports.clone(), connection.clone());
-    tokio::spawn(async move { track(&ports, &connection, names, MemberRefresh::AllGroups).await })
+    passquorum_spawn::spawn(async move { track(&ports, &connection, names, MemberRefresh::AllGroups).await })
 }
 
 /// Failures are only logged: the probes report a directory that is down.

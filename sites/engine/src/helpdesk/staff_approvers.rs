@@ -101,7 +101,7 @@ impl ApproverSearch {
     pub(super) async fn notify(self, found: Option<Vec<StaffApprover>>) {
         match found {
             Some(approvers) => self.notify_all(approvers).await,
-            None => drop(tokio::spawn(async move { self.notify_all(self.find().await).await })),
+            None => drop(passquorum_spawn::spawn(async move { self.notify_all(self.find().await).await })),
         }
     }
 

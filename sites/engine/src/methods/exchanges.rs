@@ -65,7 +65,7 @@ impl ExchangeRunner<'_> {
         let subject = self.subject;
         let note = self.note.clone();
         let work = work.instrument(request_log::current_span());
-        tokio::spawn(async move {
+        passquorum_spawn::spawn(async move {
             let result = work.await;
             if let Err(error) = commit_result(&ports, subject, id, kind, result, &note).await {
                 tracing::warn!(failure = %error, "could not commit the result of an exchange with an outside service");

@@ -66,7 +66,7 @@ impl PasswordDelivery {
         };
         Box::pin(async move {
             request_state::invalidate();
-            tokio::spawn(combined.instrument(request_log::current_span()))
+            passquorum_spawn::spawn(combined.instrument(request_log::current_span()))
                 .await
                 .unwrap_or(Ok(TicketedOutcome::Unknown))
         })
@@ -97,7 +97,7 @@ impl PasswordDelivery {
             let task = texts.format(&MessageKey("systems-task").with("systems", labels.join(", ")));
             let notification = notification.clone();
             let (ports, actor) = (self.ports.clone(), self.actor.clone());
-            tokio::spawn(async move {
+            passquorum_spawn::spawn(async move {
                 promise::queue(&ports, &actor, notification.compose_failed_systems(&ports, task, code).await)
                     .await;
             });

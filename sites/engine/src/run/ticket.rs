@@ -277,7 +277,7 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
     request_state::invalidate();
-    tokio::spawn(
+    passquorum_spawn::spawn(
         passquorum_request_cache::scope(open_and_execute(ports, change, work))
             .instrument(request_log::current_span()),
     )
@@ -374,7 +374,7 @@ async fn close_ticket(
     };
     if let Err(error) = try_to_close().await {
         tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change yet");
-        tokio::spawn(timeout(CLOSE_RETRY_TIMEOUT, async move {
+        passquorum_spawn::spawn(timeout(CLOSE_RETRY_TIMEOUT, async move {
             loop {
                 sleep(CLOSE_RETRY_DELAY).await;
                 if try_to_close().await.is_ok() {

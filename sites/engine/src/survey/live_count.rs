@@ -21,7 +21,7 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// None while a directory has no listing yet. The count goes on after a timeout, so that the next visit finds it.
 pub async fn count_registered(app: &App) -> Option<RegisteredCount> {
     let app = app.clone();
-    let task = tokio::spawn(async move {
+    let task = passquorum_spawn::spawn(async move {
         let mut last = app.registered_count.lock().await;
         let (ports, config) = (&app.ports, app.ports.local_config()?);
         if last.is_some_and(|last| {

@@ -141,7 +141,7 @@ pub(crate) fn get(
         freshness,
         job: Job::current(),
     };
-    let started = request.find_result().ok_or_else(|| tokio::spawn(Box::pin(request.clone().fulfil())));
+    let started = request.find_result().ok_or_else(|| passquorum_spawn::spawn(request.clone().fulfil()));
     async move {
         let mut task = match started {
             Ok(Ok(listing)) if matches!(freshness, Freshness::RecentSince(_)) => {

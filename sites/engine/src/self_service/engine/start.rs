@@ -240,6 +240,6 @@ async fn audit_not_served(app: &App, origin: VisitorOrigin, name: &LoginName, re
     });
     // The first poll proposes it, so it comes before the run's later records.
     if poll_immediate(&mut commit).await.is_none() {
-        tokio::spawn(commit.instrument(request_log::current_span()));
+        passquorum_spawn::spawn(commit.instrument(request_log::current_span()));
     }
 }
