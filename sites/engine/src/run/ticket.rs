@@ -276,6 +276,8 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
+    // With the box, callers share the compiled code around their work.
+    let work: BoxFuture<'static, Result<T, E>> = Box::pin(work);
     request_state::invalidate();
     passquorum_spawn::spawn(
         passquorum_request_cache::scope(open_and_execute(ports, change, work))
