@@ -37,8 +37,9 @@ impl LdapsDirectory {
         read: F,
     ) -> Result<T, DirectoryError>
     where
-        F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, LdapRequestError>>,
+        T: Send,
+        F: Fn(ControllerLease<'a>) -> Fut + Sync,
+        Fut: Future<Output = Result<T, LdapRequestError>> + Send,
     {
         let request = move |mut lease: ControllerLease<'a>| {
             lease.connection.share_reads(&self.shared_reads, &lease.controller.name);

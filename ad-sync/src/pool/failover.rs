@@ -3,7 +3,9 @@
 use super::{ControllerLease, ControllerPreference, FAILOVER_TIMEOUT, LdapPool, lock};
 use crate::connection::RESPONSE_TIMEOUT;
 use crate::error::{self, LdapRequestError};
+use futures::future::{BoxFuture, FutureExt as _, TryFutureExt as _};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
+use std::sync::Mutex;
 use tokio::time::Instant;
 
 /// The operation with which every run and every sign-in begins.
@@ -21,9 +23,24 @@ impl LdapPool {
         request: F,
     ) -> Result<T, DirectoryError>
     where
-        F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, LdapRequestError>>,
+        T: Send,
+        F: Fn(ControllerLease<'a>) -> Fut + Sync,
+        Fut: Future<Output = Result<T, LdapRequestError>> + Send,
     {
+        let response = Mutex::new(None);
+        let boxed = |lease| request(lease).map_ok(|value| *lock(&response) = Some(value)).boxed();
+        self.run_boxed(operation, preference, &boxed).await?;
+        let response = lock(&response).take();
+        response.ok_or_else(|| error::from_kind("", operation, DirectoryErrorKind::NoResponse))
+    }
+
+    /// Knows no type of the request, so that it is compiled once.
+    async fn run_boxed<'a, 'r>(
+        &'a self,
+        operation: &'static str,
+        preference: ControllerPreference<'_>,
+        request: &(dyn Fn(ControllerLease<'a>) -> BoxFuture<'r, Result<(), LdapRequestError>> + Sync),
+    ) -> Result<(), DirectoryError> {
         let _turn = if crate::metering::is_active() { Some(self.metered_turn.lock().await) } else { None };
         let mut failure: Option<DirectoryError> = None;
         let mut refusing = Vec::new();
@@ -41,13 +58,13 @@ impl LdapPool {
             }
             let has_alternative = controllers.get(index + 1).is_some_and(|next| !next.is_last_resort());
             let error = match self.run_on(controller, operation, &request, has_alternative).await {
-                Ok(response) => {
+                Ok(()) => {
                     // A background task's old connection says nothing about those of users.
                     if operation == FIND_USER || !matches!(preference, ControllerPreference::First) {
                         self.record_reach(true);
                     }
                     controller.prefer_to(&refusing);
-                    return Ok(response);
+                    return Ok(());
                 }
                 Err(error) if can_fail_over(&error) => error,
                 Err(error) => return Err(error),

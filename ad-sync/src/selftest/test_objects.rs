@@ -81,10 +81,11 @@ impl TestObjects<'_> {
     async fn run<T, Fut>(
         &self,
         operation: &'static str,
-        request: impl Fn(LdapConnection) -> Fut,
+        request: impl Fn(LdapConnection) -> Fut + Sync,
     ) -> Result<T, DirectoryError>
     where
-        Fut: Future<Output = Result<T, LdapRequestError>>,
+        T: Send,
+        Fut: Future<Output = Result<T, LdapRequestError>> + Send,
     {
         self.creator_pool.run(operation, ControllerPreference::First, |lease| request(lease.connection)).await
     }
@@ -92,10 +93,11 @@ impl TestObjects<'_> {
     async fn run_setup_step<T, Fut>(
         &self,
         operation: &'static str,
-        request: impl Fn(LdapConnection) -> Fut,
+        request: impl Fn(LdapConnection) -> Fut + Sync,
     ) -> Result<T, ConformanceError>
     where
-        Fut: Future<Output = Result<T, LdapRequestError>>,
+        T: Send,
+        Fut: Future<Output = Result<T, LdapRequestError>> + Send,
     {
         self.run(operation, request).await.map_err(|error| setup_error(SETUP_RULE, &error))
     }
