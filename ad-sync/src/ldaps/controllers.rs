@@ -333,5 +333,5 @@ async fn read_report(
 ) -> Result<Option<AgentReport>, LdapRequestError> {
     let entry =
         connection.read(&controller.report_dn, filter::ANY_OBJECT, &[report::REPORT_ATTRIBUTE]).await?;
-    Ok(entry.and_then(|entry| serde_json::from_str(entry.text(report::REPORT_ATTRIBUTE)?).ok()))
+    Ok(entry.and_then(|entry| serde_json::from_slice(entry.text(report::REPORT_ATTRIBUTE)?.as_bytes()).ok()))
 }

@@ -397,6 +397,12 @@ pub struct AuditRecord {
 }
 
 impl AuditRecord {
+    /// Reads the pair of a record and its node. It is here so that all crates share one compiled parser of events.
+    #[must_use]
+    pub fn from_json_with_node(json: &[u8]) -> Option<(Self, Option<NodeId>)> {
+        serde_json::from_slice(json).ok()
+    }
+
     /// All users whom it concerns.
     pub fn subjects(&self) -> impl Iterator<Item = KeyedHash> + '_ {
         let people = match &self.event {

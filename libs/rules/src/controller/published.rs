@@ -182,7 +182,8 @@ impl PublishedRules {
         if !verify_signature(&signed_text(issued, json), &signature) {
             return Err(VerifyRulesError::Signature);
         }
-        let rules = serde_json::from_str(json).map_err(|error| VerifyRulesError::Newer(error.to_string()))?;
+        let rules = serde_json::from_slice(json.as_bytes())
+            .map_err(|error| VerifyRulesError::Newer(error.to_string()))?;
         Ok(Self { issued, version: RulesVersion::from_json(json), rules })
     }
 }

@@ -12,7 +12,6 @@ use passquorum_domain::state::audit::AuditRecord;
 use passquorum_domain::types::ids::NodeId;
 use rusqlite::{Params, params};
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use std::sync::Arc;
 
 type SqliteResult<T> = std::result::Result<T, SqliteError>;
@@ -87,10 +86,12 @@ impl SqliteTables<'_> {
         for row in query.query_map(values, |row| <(i64, Vec<u8>, Option<Vec<u8>>)>::try_from(row))? {
             let (place, record, detail) = row?;
             let Some(entry) = self.select_entries("WHERE place = ?1", [place])?.pop() else { continue };
+            let decrypt = |stored: &[u8]| cipher.decrypt(&context(&entry.hash), stored);
             if self.keys.is_authentic(&entry)?
-                && let Some((bare, node)) = decrypt::<(AuditRecord, _)>(&cipher, &entry.hash, &record)
+                && let Some(json) = decrypt(&record)
+                && let Some((bare, node)) = AuditRecord::from_json_with_node(&json)
             {
-                let detail = detail.and_then(|detail| decrypt(&cipher, &entry.hash, &detail));
+                let detail = detail.and_then(|detail| serde_json::from_slice(&decrypt(&detail)?).ok());
                 records.push(FullRecord {
                     native: AuditRecord { detail, ..bare },
                     flat: entry.into_entry()?.1,
@@ -105,10 +106,6 @@ impl SqliteTables<'_> {
 fn encrypt(cipher: &HistoryCipher<'_>, hash: &[u8], value: &impl Serialize) -> SqliteResult<Vec<u8>> {
     let plaintext = serde_json::to_vec(value).map_err(|error| SqliteError::Other(error.to_string()))?;
     Ok(cipher.encrypt(&context(hash), &plaintext)?)
-}
-
-fn decrypt<T: DeserializeOwned>(cipher: &HistoryCipher<'_>, hash: &[u8], stored: &[u8]) -> Option<T> {
-    serde_json::from_slice(&cipher.decrypt(&context(hash), stored)?).ok()
 }
 
 /// Differs from that of a note, which a visitor can influence.

@@ -294,7 +294,9 @@ impl Backup {
             match codec::decode(RECORD_KIND, &read_record(&mut file)?)? {
                 BackupRecord::RealmKey(_) | BackupRecord::Cell(..) => {}
                 BackupRecord::HistoryEntry(row) => rows.push(*row),
-                BackupRecord::HistoryUser(user) => users.push(serde_json::from_str::<CensusUser>(&user)?),
+                BackupRecord::HistoryUser(user) => {
+                    users.push(serde_json::from_slice::<CensusUser>(user.as_bytes())?)
+                }
                 BackupRecord::Manifest(found) => {
                     check_manifest(&found.sections, &manifest.sections)?;
                     is_complete = true;
@@ -341,7 +343,7 @@ impl Backup {
                 }
                 BackupRecord::HistoryEntry(_) => hasher.add(ENTRY_SECTION, &record),
                 BackupRecord::HistoryUser(user) => {
-                    serde_json::from_str::<CensusUser>(&user).map_err(unreadable_error)?;
+                    serde_json::from_slice::<CensusUser>(user.as_bytes()).map_err(unreadable_error)?;
                     hasher.add(USER_SECTION, &record);
                 }
                 BackupRecord::Manifest(manifest) => break manifest,

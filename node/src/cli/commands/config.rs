@@ -20,7 +20,6 @@ use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::Schedule;
-use serde::Deserialize as _;
 use serde_json::{Value, json};
 
 pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError> {
@@ -100,7 +99,8 @@ async fn set(
     let config = fetch(output, None).await?;
     let value = serde_json::from_str(value)
         .unwrap_or_else(|_| json!(with_realm_zone(&config, key, value).as_ref().unwrap_or(value)));
-    let patch = RealmConfig::deserialize(&config)?.patch_for_key(key, value).to_string().into_bytes();
+    let current: RealmConfig = serde_json::from_value(config.clone())?;
+    let patch = current.patch_for_key(key, value).to_string().into_bytes();
     // What is saved must be what was planned.
     let revision = config.get("revision").map(|revision| format!("\"{revision}\"")).unwrap_or_default();
     let comment: String =

@@ -209,7 +209,7 @@ async fn check(CheckSystemArgs { system, user }: &CheckSystemArgs) -> Result<Cli
     let client = LocalClient::new(data_dir(&system.output.local.dir)?);
     let response: Value =
         client.post(&format!("{}/check", api_path(system)), &json!({ "user": user })).await?;
-    let SystemCheckResult { ok, text } = SystemCheckResult::deserialize(&response)?;
+    let SystemCheckResult { ok, text } = serde_json::from_value(response.clone())?;
     print_line(&if system.output.json { response.to_string() } else { escape_controls(&text) })?;
     Ok(if ok { CliExitCode::Success } else { CliExitCode::Failed })
 }

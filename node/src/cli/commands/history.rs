@@ -12,7 +12,7 @@ use passquorum_domain::ports::history_admin::{
 };
 use passquorum_sites::api::types::VerifyHistoryResponse;
 use secrecy::ExposeSecret as _;
-use serde::{Deserialize as _, Serialize};
+use serde::Serialize;
 use serde_json::{Value, json};
 
 const HISTORY_PATH: &str = "/api/v1/history";
@@ -100,8 +100,8 @@ fn format_finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
 
 async fn verify(output: &OutputArgs) -> Result<(), CliError> {
     let response: Value = client(output)?.post(&format!("{HISTORY_PATH}/verify"), &json!({})).await?;
-    let is_intact =
-        VerifyHistoryResponse::deserialize(&response)?.stores.iter().all(|store| store.faults == 0);
+    let VerifyHistoryResponse { stores } = serde_json::from_value(response.clone())?;
+    let is_intact = stores.iter().all(|store| store.faults == 0);
     print_response(output, response, |VerifyHistoryResponse { stores }| {
         let lines = stores.iter().flat_map(|StoreVerification { location, entries, faults, findings }| {
             let verdict = match faults {

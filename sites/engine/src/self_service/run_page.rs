@@ -104,6 +104,6 @@ impl CurrentStep {
     }
 
     pub fn into_page(self) -> Result<RunPage, AppError> {
-        serde_json::from_str(&self.page).map_err(AppError::internal)
+        serde_json::from_slice(self.page.as_bytes()).map_err(AppError::internal)
     }
 }
