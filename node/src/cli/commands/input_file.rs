@@ -4,9 +4,8 @@ use super::{CliError, eprint_line, escape_controls};
 use crate::cli::args::Clearable;
 use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
-use passquorum_text::{
-    CertificateFile, DecodeTextError, ENCODING_HINT, TextEncoding, decode_as, decode_toml,
-};
+use passquorum_domain::types::certificates::CertificateFile;
+use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_as, decode_toml};
 use std::fs::File;
 use std::io::stdin;
 use std::os::fd::AsFd as _;

@@ -276,8 +276,10 @@ pub async fn execute_with_ticket<T: Send + 'static, E: HasErrorCode>(
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
+    // With the box, callers share the compiled code around their work.
+    let work: BoxFuture<'static, Result<T, E>> = Box::pin(work);
     request_state::invalidate();
-    tokio::spawn(
+    passquorum_spawn::spawn(
         passquorum_request_cache::scope(open_and_execute(ports, change, work))
             .instrument(request_log::current_span()),
     )
@@ -374,7 +376,7 @@ async fn close_ticket(
     };
     if let Err(error) = try_to_close().await {
         tracing::warn!(%ticket, failure = %error, "could not record the outcome of a directory change yet");
-        tokio::spawn(timeout(CLOSE_RETRY_TIMEOUT, async move {
+        passquorum_spawn::spawn(timeout(CLOSE_RETRY_TIMEOUT, async move {
             loop {
                 sleep(CLOSE_RETRY_DELAY).await;
                 if try_to_close().await.is_ok() {
