@@ -1,7 +1,7 @@
 //! How the password rules of a management policy are written, for `#[serde(with = "password_rules")]`.
 //!
 //! A rule that fits the short form is written in it: stored logs have that form, and nodes and API clients of 0.5.0 know no other.
-//! Any other rule is written as in a password policy, and needs feature level 12.
+//! Any other rule is written as in a password policy, and needs feature level 12. It is also read without the key `rule`.
 
 use super::password_policy::PolicyRule;
 use passquorum_rules::context::AttributeName;
@@ -9,10 +9,12 @@ use passquorum_rules::rule::{
     BreachedRule, CommonRule, ComplexityRule, DictionaryRule, LengthRule, PropertiesRule, RepetitionRule,
     Rule, SequenceRule, SymmetryRule,
 };
-use serde::de::Error as _;
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{Error as _, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 use std::collections::BTreeSet;
+use std::fmt;
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -126,11 +128,31 @@ impl<'de> Deserialize<'de> for EitherForm {
         if !deserializer.is_human_readable() {
             return ShortRule::deserialize(deserializer).map(|short| Self(short.into()));
         }
-        let rule = match Value::deserialize(deserializer)? {
+        deserializer.deserialize_map(EitherFormVisitor)
+    }
+}
+
+/// An error that a visitor raises gets the line of its rule, not that of the list.
+struct EitherFormVisitor;
+
+impl<'de> Visitor<'de> for EitherFormVisitor {
+    type Value = EitherForm;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a password rule")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<EitherForm, A::Error> {
+        let rule = match Value::deserialize(MapAccessDeserializer::new(map))? {
             full if full.get("rule").is_some() => PolicyRule::deserialize(full),
-            short => ShortRule::deserialize(short).map(PolicyRule::from),
+            bare => match ShortRule::deserialize(&bare) {
+                Err(_) if bare.pointer("/Properties/properties").is_none() => {
+                    Rule::deserialize(bare).map(PolicyRule::from)
+                }
+                short => short.map(PolicyRule::from),
+            },
         };
-        rule.map(Self).map_err(D::Error::custom)
+        rule.map(EitherForm).map_err(A::Error::custom)
     }
 }
 
@@ -170,5 +192,8 @@ mod tests {
         let rules = Rules(rules.flat_map(with_text).collect());
         assert!(rules.0.iter().filter(|rule| rule.to_short().is_some()).count() > 5);
         assert_eq!(Rules::deserialize(json!(rules)).unwrap(), rules);
+        for PolicyRule { rule, .. } in rules.0 {
+            assert_eq!(Rules::deserialize(json!([rule])).unwrap().0, [rule.into()]);
+        }
     }
 }
