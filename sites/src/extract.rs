@@ -48,6 +48,7 @@ pub(crate) struct RequestContext {
     pub(crate) prefix: PathPrefix,
     /// The path, for the choice of a site's shell.
     pub(crate) path: String,
+    pub(crate) is_post: bool,
     /// The request's headers with cookies.
     pub(crate) cookies: HeaderMap,
     /// The visitor's language and its texts.
@@ -103,9 +104,8 @@ impl RequestContext {
     /// A link to this page. It is relative, so that no path from a visitor gets into a link.
     pub(crate) fn own_url(&self) -> String {
         // A helpdesk page that answers a POST cannot be loaded by GET.
-        let is_posted = self.path.starts_with("/helpdesk/")
-            && self.path != "/helpdesk/sign-in"
-            && !self.path.starts_with("/helpdesk/user/");
+        let is_posted =
+            self.is_post && self.path.starts_with("/helpdesk/") && self.path != "/helpdesk/sign-in";
         if is_posted { "/helpdesk/".to_owned() } else { self.tab.append_to(self.computer.query_string()) }
     }
 }

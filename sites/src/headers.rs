@@ -87,6 +87,7 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
     let cookies = request.headers().get_all(header::COOKIE).iter();
     let (address, is_behind_proxy) = source::trace_source(&request, &app.settings);
     let mut request_context = RequestContext {
+        is_post: request.method() == Method::POST,
         request_id: id,
         browser,
         source: address.into(),

@@ -172,6 +172,8 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
     );
     let is_link = |line: &str| line.starts_with("<a href=\"/helpdesk/user/") && line.contains("?lang=ar\"");
     assert!(page.html.lines().any(is_link), "{}", page.html);
+    let page = hilda.get("/helpdesk/my-actions").await;
+    assert!(page.html.contains("<a href=\"?lang=ar\""), "{}", page.html);
     let page = accepting(&mut Browser::new(world.node("n1")), "/admin/sign-in?lang=de", "ar").await;
     assert_eq!((language(&page), page.heading()), (("en", "ltr"), "Sign in"));
     assert!(!page.html.contains("?lang="), "{}", page.html);
