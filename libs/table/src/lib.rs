@@ -11,7 +11,7 @@ const MAX_LINES_BEFORE_HEADER: usize = 20;
 /// The width that is assumed until the column names are found.
 const USUAL_WIDTH: usize = 3;
 /// Follows the advice to save a file as UTF-8.
-pub const CSV_HINT: &str = "(in Excel: CSV UTF-8)";
+pub const CSV_HINT: &str = "Excel calls that format CSV UTF-8";
 pub const MARKUP_ERROR: &str =
     "this is HTML or XML, whatever its name says; open it in a spreadsheet and save it as xlsx";
 

@@ -50,6 +50,12 @@ impl TextEncoding {
         }
     }
 
+    fn check(self, bytes: &[u8]) -> Result<Self, DecodeTextError> {
+        let is_named = self.for_file(bytes) != Self::default();
+        let is_utf8 = is_named && !bytes.is_ascii() && str::from_utf8(bytes).is_ok();
+        if is_utf8 { Err(DecodeTextError::IsUtf8(self)) } else { Ok(self) }
+    }
+
     /// A byte order mark overrides the encoding.
     pub(crate) fn for_file(self, prefix: &[u8]) -> Self {
         Encoding::for_bom(prefix).map_or(self, |(encoding, _)| Self::Standard(encoding))
@@ -71,10 +77,23 @@ pub enum DecodeTextError {
         line: usize,
         encoding: TextEncoding,
     },
+    /// A code page would read it without an error, as other letters.
+    #[error("it is UTF-8, not {}; leave --encoding out, and save any other file as UTF-8", .0.name())]
+    IsUtf8(TextEncoding),
 }
 
-/// Follows a [`DecodeTextError`] of a file that a command reads.
-pub const ENCODING_HINT: &str = "or give the command its encoding, such as --encoding windows-1252";
+impl DecodeTextError {
+    /// The message for a command that takes `--encoding`. It suggests none, since a wrong code page reads every file.
+    #[must_use]
+    pub fn for_command(self) -> String {
+        match self {
+            Self::Invalid { .. } | Self::Nul { .. } => {
+                format!("{self}, or name its encoding with --encoding")
+            }
+            Self::IsUtf8(_) => self.to_string(),
+        }
+    }
+}
 
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
 /// What the decoder puts in place of invalid bytes.
@@ -91,12 +110,17 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeTextError> {
 
 /// The same in the encoding that the user has named.
 pub fn decode_as(bytes: &[u8], encoding: TextEncoding) -> Result<String, DecodeTextError> {
+    decode_with(bytes, encoding.check(bytes)?, |text| text.find(REPLACEMENT))
+}
+
+/// The same, also for bytes that are UTF-8: one of the readings of a passphrase.
+pub fn decode_unchecked(bytes: &[u8], encoding: TextEncoding) -> Result<String, DecodeTextError> {
     decode_with(bytes, encoding, |text| text.find(REPLACEMENT))
 }
 
 /// The same for TOML, whose comments may have invalid bytes.
 pub fn decode_toml(bytes: &[u8], encoding: TextEncoding) -> Result<String, DecodeTextError> {
-    decode_with(bytes, encoding, |text| {
+    decode_with(bytes, encoding.check(bytes)?, |text| {
         let tokens = toml_parser::Source::new(text).lex();
         let mut spans = tokens.filter(|token| token.kind() != TokenKind::Comment).map(|token| token.span());
         spans.find_map(|span| Some(span.start() + text.get(span.start()..span.end())?.find(REPLACEMENT)?))
@@ -213,6 +237,7 @@ mod tests {
             assert_eq!(decode_as(bytes, encoding).unwrap(), "Grüße\u{a0}\n");
             assert_eq!(decode_as("\u{feff}Grüße".as_bytes(), encoding).unwrap(), "Grüße");
             assert_eq!(decode_as(b"a\0", encoding), Err(DecodeTextError::Nul { line: 1 }));
+            assert_eq!(decode_as("Grüße".as_bytes(), encoding), Err(DecodeTextError::IsUtf8(encoding)));
         }
         assert!("klingon".parse::<TextEncoding>().is_err());
     }

@@ -16,8 +16,8 @@ mod lookalike;
 mod pasted;
 
 pub use decode::{
-    DecodeTextError, ENCODING_HINT, TextEncoding, decode, decode_as, decode_commented, decode_lossy,
-    decode_toml, is_misread_utf8,
+    DecodeTextError, TextEncoding, decode, decode_as, decode_commented, decode_lossy, decode_toml,
+    decode_unchecked, is_misread_utf8,
 };
 pub use fold::{
     eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, lookalike_forms,

@@ -9,7 +9,7 @@ pub(super) mod words;
 use super::BreachFile;
 use crate::host::secret_file::check_replaceable;
 use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
-use passquorum_text::{DecodeTextError, ENCODING_HINT, LineError, LineReader, RawLine, TextEncoding};
+use passquorum_text::{DecodeTextError, LineError, LineReader, RawLine, TextEncoding};
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek as _, SeekFrom, Write as _};
 use std::os::unix::fs::MetadataExt as _;
@@ -72,7 +72,7 @@ pub enum BuildError {
         line: u64,
         reason: &'static str,
     },
-    #[error("{}: {reason}, {ENCODING_HINT}", path.display())]
+    #[error("{}: {}", path.display(), reason.for_command())]
     NotText { path: PathBuf, reason: DecodeTextError },
     #[error("{}: the list contains no passwords", .0.display())]
     Empty(PathBuf),

@@ -4,7 +4,7 @@
 use super::BreachFile;
 use passquorum_domain::ports::BreachListError;
 use passquorum_rules::breaches::HashAlgorithm;
-use passquorum_text::{DecodeTextError, ENCODING_HINT, LineError, LineReader, TextEncoding};
+use passquorum_text::{DecodeTextError, LineError, LineReader, TextEncoding};
 use std::io::{self, BufRead};
 
 #[derive(Debug, Default, PartialEq, Eq, serde::Serialize)]
@@ -25,7 +25,7 @@ pub enum ExportError {
     NotNtlm,
     #[error("the export cannot be read: {0}")]
     Io(io::Error),
-    #[error("{0}, {ENCODING_HINT}")]
+    #[error("{}", .0.for_command())]
     NotText(DecodeTextError),
     #[error("line {0} of the export has neither the form NAME:NTHASH nor NAME:ID:LMHASH:NTHASH")]
     Line(usize),

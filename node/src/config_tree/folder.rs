@@ -6,7 +6,7 @@ use super::{
     WEBHOOKS_FILE,
 };
 use crate::host::bounded_file::MAX_SETTINGS_MIB;
-use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_toml};
+use passquorum_text::{DecodeTextError, TextEncoding, decode_toml};
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -26,7 +26,7 @@ pub enum FolderError {
     #[error("{0} is too large to be a configuration; check that it is the right folder")]
     TooLarge(PathBuf),
     /// One of its files is no text.
-    #[error("{path}: {reason}, {ENCODING_HINT}")]
+    #[error("{path}: {}", reason.for_command())]
     NotText {
         /// Which.
         path: PathBuf,

@@ -2,7 +2,7 @@
 
 use super::bounded_file;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_text::{DecodeTextError, TextEncoding, decode_as};
+use passquorum_text::{DecodeTextError, TextEncoding, decode_unchecked};
 use secrecy::SecretString;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -76,7 +76,7 @@ pub fn passphrase(bytes: &[u8]) -> Result<SecretString, DecodeTextError> {
 }
 
 pub fn first_line_as(bytes: &[u8], encoding: TextEncoding) -> Result<SecretString, DecodeTextError> {
-    let text = Zeroizing::new(decode_as(bytes, encoding)?);
+    let text = Zeroizing::new(decode_unchecked(bytes, encoding)?);
     Ok(SecretString::from(text.split('\n').next().unwrap_or_default()))
 }
 

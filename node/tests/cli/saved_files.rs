@@ -63,7 +63,7 @@ fn check_reader(command: &str, file: &Path, template: &str) {
         let output = read(&bytes, &[]);
         assert!(output.contains("Müller"), "{command}: {bytes:?}: {output}");
     }
-    assert_refused(&read(&utf16(&text, u16::to_le_bytes), &[]), "line 1 contains a NUL byte");
+    assert_refused(&read(&utf16(&text, u16::to_be_bytes), &[]), "line 1 contains a NUL byte");
 
     for (encoding, word, encoded) in CODE_PAGES {
         let bytes = template.split("WORD").map(str::as_bytes).collect::<Vec<_>>().join(encoded);
@@ -75,6 +75,11 @@ fn check_reader(command: &str, file: &Path, template: &str) {
             assert!(output.contains("--encoding"), "{command}: {output}");
             let output = read(&bytes, &["--encoding", encoding]);
             assert!(output.contains(word), "{command} --encoding {encoding}: {output}");
+            // The commands for breached passwords read line by line, and never see a whole file.
+            if !name.ends_with(".txt") {
+                let output = read(text.as_bytes(), &["--encoding", encoding]);
+                assert!(output.contains(&format!("{name}: it is UTF-8, not")), "{command}: {output}");
+            }
         }
     }
 }

@@ -12,7 +12,6 @@ use http::StatusCode;
 use passquorum_sites_engine::contact_import::file::ContactFile;
 use passquorum_sites_engine::contact_import::{self, ImportReport};
 use passquorum_sites_engine::error::AppError;
-use passquorum_text::TextEncoding;
 
 pub(super) const PAGE_PATH: &str = "/admin/contacts";
 /// A first import changes every user, and a page of that size helps nobody.
@@ -57,7 +56,7 @@ pub(super) async fn submit_form(
     let content = STANDARD.decode(upload).unwrap_or_default();
     let parsed = match content.is_empty() {
         true => Err("choose a file that is not empty".to_owned()),
-        false => tokio::task::spawn_blocking(move || ContactFile::parse(&content, TextEncoding::default()))
+        false => tokio::task::spawn_blocking(move || ContactFile::parse(&content, None))
             .await
             .map_err(AppError::internal)?,
     };

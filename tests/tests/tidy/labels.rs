@@ -8,7 +8,7 @@ use crate::workspace::{Source, modules, sources};
 use std::collections::BTreeSet;
 
 /// Italics that begin with a capital letter and are no text of the product, by the reason.
-const OTHERS: [(&str, &[&str]); 3] = [
+const OTHERS: [(&str, &[&str]); 4] = [
     (
         "a name in Windows or Active Directory",
         &[
@@ -41,6 +41,7 @@ const OTHERS: [(&str, &[&str]); 3] = [
             "Upgrades",
         ],
     ),
+    ("a format of Excel", &["CSV UTF-8"]),
     ("the replaced product's client", &["Secure Password Extension"]),
 ];
 

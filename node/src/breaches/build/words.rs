@@ -5,7 +5,7 @@ use super::{
     BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, parse_hash_line,
 };
 use passquorum_domain::authentication::secret::Password;
-use passquorum_text::{ENCODING_HINT, to_typed_form};
+use passquorum_text::to_typed_form;
 use std::path::Path;
 
 /// How many lines are used to detect the form.
@@ -114,7 +114,8 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
         }
         let name = source.path.display();
         notes.push(format!(
-            "warning: skipped {undecoded_lines} of the lines of {name}: {reason}, {ENCODING_HINT}"
+            "warning: skipped {undecoded_lines} of the lines of {name}: {}",
+            reason.for_command()
         ));
     }
     if keys.is_empty() {

@@ -11,7 +11,7 @@ pub(super) async fn import(
     ImportContactsArgs { output, file, text, dry_run }: &ImportContactsArgs,
 ) -> Result<(), CliError> {
     let (name, content) = super::input_file::read_table(file, MAX_FILE_MIB as u64)?;
-    let ContactFile { rows, problems, notes } = ContactFile::parse(&content, text.encoding)
+    let ContactFile { rows, problems, notes } = ContactFile::parse(&content, Some(text.encoding))
         .map_err(|reason| CliError::usage(format!("{name}: {}", escape_controls(&reason))))?;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let report: ImportReport =

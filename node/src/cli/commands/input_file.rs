@@ -5,7 +5,7 @@ use crate::cli::args::Clearable;
 use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
 use passquorum_domain::types::certificates::CertificateFile;
-use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_as, decode_toml};
+use passquorum_text::{DecodeTextError, TextEncoding, decode_as, decode_toml};
 use std::fs::File;
 use std::io::stdin;
 use std::os::fd::AsFd as _;
@@ -38,7 +38,7 @@ fn read_settings(
     let name = file.display();
     let bytes =
         bounded_file::read_settings(file).map_err(|error| CliError::usage(format!("{name}: {error}")))?;
-    decode(&bytes).map_err(|error| CliError::usage(format!("{name}: {error}, {ENCODING_HINT}")))
+    decode(&bytes).map_err(|error| CliError::usage(format!("{name}: {}", error.for_command())))
 }
 
 pub(super) fn read_tree(folder: &Path, encoding: TextEncoding) -> Result<ConfigTree, CliError> {

@@ -1,7 +1,7 @@
 //! Reads XML into elements within limits: [`MAX_FILE_BYTES`], [`MAX_NODES`], [`MAX_DEPTH`]. Document types are refused, so
 //! a file can neither define entities nor fetch anything.
 
-use passquorum_text::{DecodeTextError, ENCODING_HINT, TextEncoding, decode_as};
+use passquorum_text::{DecodeTextError, TextEncoding, decode_as};
 use roxmltree::{Document, Node, ParsingOptions};
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ pub enum XmlReadError {
          `passquorum policy add`"
     )]
     NotText(DecodeTextError),
-    #[error("{0}, {ENCODING_HINT}")]
+    #[error("{}", .0.for_command())]
     Encoding(DecodeTextError),
     #[error("it has more than {MAX_MARKS} tags and attributes; check that it is the right file")]
     TooManyMarks,
@@ -59,7 +59,7 @@ pub(super) fn parse_elements(bytes: &[u8], encoding: TextEncoding) -> Result<Vec
     }
     let text = decode_as(bytes, encoding).map_err(|error| match error {
         DecodeTextError::Nul { .. } => XmlReadError::NotText(error),
-        DecodeTextError::Invalid { .. } => XmlReadError::Encoding(error),
+        DecodeTextError::Invalid { .. } | DecodeTextError::IsUtf8(_) => XmlReadError::Encoding(error),
     })?;
     if text.matches(['<', '=']).count() > MAX_MARKS {
         return Err(XmlReadError::TooManyMarks);

@@ -28,6 +28,8 @@ pub enum CollectorError {
     /// Other users can read the file with headers, or it cannot be read.
     #[error("otlp.headers: {0}")]
     HeadersFile(#[from] SecretFileError),
+    #[error("otlp.headers: {path}: {reason}")]
+    NotText { path: PathBuf, reason: DecodeTextError },
     /// A line of the file is not a header. The error does not quote it, because it may contain a secret.
     #[error("otlp.headers: {path}, line {line}: {reason}")]
     Header {
@@ -147,9 +149,7 @@ fn read_headers(path: &Path) -> Result<HeaderMap, CollectorError> {
 
 /// Reads `Name: value` from each line. Empty lines and lines that begin with `#` are ignored.
 pub(crate) fn parse_headers(content: &[u8], path: &Path) -> Result<HeaderMap, CollectorError> {
-    let no_text = |(DecodeTextError::Nul { line } | DecodeTextError::Invalid { line, .. })| {
-        CollectorError::Header { path: path.to_owned(), line, reason: "save the file as text in UTF-8" }
-    };
+    let no_text = |reason| CollectorError::NotText { path: path.to_owned(), reason };
     let content = Zeroizing::new(decode_commented(content).map_err(no_text)?);
     let mut headers = HeaderMap::new();
     for (index, line) in content.split('\n').enumerate() {

@@ -3,7 +3,7 @@
 use super::{ContactRow, RowProblem};
 use passquorum_table::delimited::InputRow;
 use passquorum_table::{CSV_HINT, MARKUP_ERROR, Table, is_markup, workbook};
-use passquorum_text::{ENCODING_HINT, TextEncoding, decode_as, fold_accents, strip_invisible};
+use passquorum_text::{TextEncoding, decode_as, fold_accents, strip_invisible};
 
 /// In base64 it still passes the shipped proxy configurations.
 pub const MAX_FILE_MIB: usize = 10;
@@ -43,7 +43,8 @@ struct Columns {
 }
 
 impl ContactFile {
-    pub fn parse(content: &[u8], encoding: TextEncoding) -> Result<Self, String> {
+    /// An upload has no `encoding` to name.
+    pub fn parse(content: &[u8], encoding: Option<TextEncoding>) -> Result<Self, String> {
         if content.len() > MAX_FILE_MIB << 20 {
             return Err(format!("the file has more than {MAX_FILE_MIB} MiB; split it"));
         }
@@ -74,9 +75,11 @@ impl ContactFile {
         Ok(file)
     }
 
-    fn from_text(content: &[u8], encoding: TextEncoding) -> Result<Self, String> {
-        let text =
-            decode_as(content, encoding).map_err(|error| format!("{error} {CSV_HINT}, {ENCODING_HINT}"))?;
+    fn from_text(content: &[u8], encoding: Option<TextEncoding>) -> Result<Self, String> {
+        let text = decode_as(content, encoding.unwrap_or_default()).map_err(|error| {
+            let message = if encoding.is_some() { error.for_command() } else { error.to_string() };
+            format!("{message}. {CSV_HINT}")
+        })?;
         let table = Table::in_text(&text, Columns::find);
         Self::from_table(table.ok_or(if is_markup(&text) { MARKUP_ERROR } else { NO_HEADER_ERROR })?)
     }

@@ -8,7 +8,7 @@ use passquorum_sites_engine::profiles::answer_damage::{AnswerStatistics, find_da
 use passquorum_table::delimited::InputRow;
 use passquorum_table::workbook::{self, FORMULA_ERROR};
 use passquorum_table::{CSV_HINT, MARKUP_ERROR, Table, is_markup};
-use passquorum_text::{ENCODING_HINT, TextEncoding, decode, decode_as, eq_folded, strip_invisible};
+use passquorum_text::{TextEncoding, decode_as, eq_folded, strip_invisible};
 use serde::Serialize;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -118,19 +118,11 @@ fn parse_workbook(content: &[u8]) -> Result<AnswersFile, String> {
 
 fn parse_text(content: &[u8], encoding: TextEncoding) -> Result<AnswersFile, String> {
     let text =
-        decode_as(content, encoding).map_err(|error| format!("{error} {CSV_HINT}, {ENCODING_HINT}"))?;
+        decode_as(content, encoding).map_err(|error| format!("{}. {CSV_HINT}", error.for_command()))?;
     let text = Zeroizing::new(text);
     let table = Table::in_text(&text, read_header)
         .ok_or_else(|| if is_markup(&text) { MARKUP_ERROR.to_owned() } else { missing_header_error() })?;
-    let mut answers = group_by_user(table)?;
-    // Answers are hashed, so nobody could see later that they were read in the wrong encoding.
-    if encoding != TextEncoding::default()
-        && decode(content).map(Zeroizing::new).is_ok_and(|utf8| utf8 != text)
-    {
-        let name = encoding.name();
-        answers.warnings.push(format!("it seems to be UTF-8, but was read as {name}; leave --encoding out"));
-    }
-    Ok(answers)
+    group_by_user(table)
 }
 
 fn missing_header_error() -> String {

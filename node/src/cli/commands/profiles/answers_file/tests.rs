@@ -238,7 +238,6 @@ fn doubtful_answers_get_a_warning() {
     }
     assert_eq!(warnings("a,q,1987\nb,q,1.2.1987\nc,q,Route 100\n", "utf-8"), "");
     assert!(warnings("a,q,Jos?\n", "utf-8").contains("line 2: the answer has a question mark"));
-    assert!(warnings("a,q,Köln\n", "cp936").contains("leave --encoding out"));
     assert_eq!(warnings("a,q,Köln\n", "utf-8"), "");
 }
 
