@@ -2,27 +2,10 @@
 //! layout: one line for each path, method, scope and limit. `ops/rig/openapi.py` checks it against a running realm.
 
 use super::{Api, ApiAccess, ROUTES};
-use crate::fakes::policy;
 use axum::body::Body;
 use http::{Request, StatusCode};
-use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::config::schedule::TaskKind;
-use passquorum_domain::directory::{AdSite, DistinguishedName};
-use passquorum_domain::policy::helpdesk::{
-    CallerVerification, HelpdeskTask, HelpdeskWorkflow, MustChangeMode, TaskOrder,
-};
-use passquorum_domain::ports::AccessRight;
-use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::WorkflowId;
-use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Sealed;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Debug;
-use uuid::Uuid;
 
 const DOCUMENT: &str = include_str!("../../../src/api/openapi.yaml");
 
@@ -116,16 +99,6 @@ fn no_description_is_cut_short_by_a_comma() {
     }
 }
 
-/// Of two schemas with the same name, the later would replace the earlier.
-#[test]
-fn no_type_is_described_twice() {
-    let types = DOCUMENT.lines().skip_while(|line| *line != "  schemas:");
-    let names = types.filter_map(|line| line.strip_prefix("    ")?.split_once(':')).map(|(name, _)| name);
-    let mut seen = BTreeSet::new();
-    let twice: Vec<_> = names.filter(|name| !name.starts_with([' ', '#']) && !seen.insert(*name)).collect();
-    assert!(twice.is_empty(), "{twice:?}");
-}
-
 #[test]
 fn each_code_that_the_document_names_exists() {
     let known: BTreeSet<_> = ErrorCode::ALL.iter().map(|code| code.as_str()).collect();
@@ -133,75 +106,6 @@ fn each_code_that_the_document_names_exists() {
     let words = DOCUMENT.split(|c: char| !(c.is_ascii_uppercase() || c == '-'));
     let unknown: BTreeSet<_> = words.filter(is_code).filter(|word| !known.contains(word)).collect();
     assert!(unknown.is_empty(), "{unknown:?}");
-}
-
-/// The words of one schema.
-fn words_of(schema: &str) -> BTreeSet<&'static str> {
-    let (_, text) = DOCUMENT.split_once(&format!("\n    {schema}:")).unwrap();
-    let others = text.lines().skip(1).take_while(|line| line.starts_with("     "));
-    let is_apart = |c: char| !(c.is_ascii_alphanumeric() || "_-".contains(c));
-    text.lines().take(1).chain(others).flat_map(|line| line.split(is_apart)).collect()
-}
-
-/// The variant names of an enum, taken from serde's error for an unknown variant.
-fn names_of<T: DeserializeOwned + Debug>() -> BTreeSet<String> {
-    let refused = serde_json::from_value::<T>("no such name".into()).unwrap_err().to_string();
-    let (_, expected) = refused.split_once("expected ").unwrap();
-    expected.split('`').skip(1).step_by(2).map(str::to_owned).collect()
-}
-
-/// The names of a value's fields.
-fn fields_of(value: &impl Serialize) -> BTreeSet<String> {
-    serde_json::to_value(value).unwrap().as_object().unwrap().keys().cloned().collect()
-}
-
-#[test]
-fn the_schemas_name_each_event_and_right_and_the_fields_that_came_later() {
-    let mut policy = policy();
-    policy.helpdesk.must_change = MustChangeMode::OperatorChooses;
-    policy.helpdesk.verification = Some(CallerVerification::FORM_DEFAULT);
-    let workflow = HelpdeskWorkflow {
-        id: WorkflowId(Uuid::nil()),
-        name: "One".into(),
-        names: [(Language::german(), "Eins")].into(),
-        description: "One".into(),
-        descriptions: [(Language::german(), "Eins")].into(),
-        enabled: true,
-        tasks: TaskOrder::try_from(vec![HelpdeskTask::UnlockAccount]).unwrap(),
-        first: Some(Box::default()),
-    };
-    policy.helpdesk.workflows = vec![workflow.clone()];
-    let ldaps = LdapsSettings {
-        servers: Vec::new(),
-        base: DistinguishedName::parse("DC=example,DC=com").unwrap(),
-        authorities: String::new(),
-        bind_name: String::new(),
-        bind_password: Sealed(Blob::from(&b""[..])),
-        push_sites: vec![AdSite::parse("Bonn").unwrap()],
-        kind: Default::default(),
-        passwords_only: false,
-        user_filter: None,
-        disabled_filter: None,
-        client_certificate: None,
-        protected_groups: Vec::new(),
-    };
-    for (schema, field, names) in [
-        ("AuditEvent", "CallerVerified", names_of::<AuditEvent>()),
-        ("RightCheck", "push-passwords", names_of::<AccessRight>()),
-        ("Policy", "helpdesk", fields_of(&policy)),
-        ("HelpdeskPolicy", "verification", fields_of(&policy.helpdesk)),
-        ("HelpdeskTask", "enable-account", names_of::<HelpdeskTask>()),
-        ("HelpdeskPolicy", "operator-chooses", names_of::<MustChangeMode>()),
-        ("HelpdeskWorkflow", "first", fields_of(&workflow)),
-        ("Ldaps", "push_sites", fields_of(&ldaps)),
-        ("NewLdaps", "push_sites", fields_of(&ldaps)),
-        ("DailyTaskName", "leavers", names_of::<TaskKind>()),
-    ] {
-        assert!(names.contains(field), "{schema}: {names:?}");
-        let words = words_of(schema);
-        let missing: Vec<_> = names.iter().filter(|name| !words.contains(name.as_str())).collect();
-        assert!(missing.is_empty(), "{schema} lacks {missing:?}");
-    }
 }
 
 #[tokio::test]
