@@ -213,6 +213,7 @@ ReminderRule.days: {maxItems: 10, uniqueItems: true, items: {minimum: 1, maximum
 ReminderRule.except: {description: 'Members of these groups are left out.'}
 HelpdeskPolicy: {rust: HelpdeskPolicy, description: 'Who helps the policy''s people, beside the realm''s operators, and with what.'}
 HelpdeskPolicy.denied: {description: 'Members of these groups may not help the users of this policy, even if the realm lets them help every user.'}
+HelpdeskPolicy.tasks: {description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.'}
 HelpdeskPolicy.workflows: {maxItems: 20, description: 'What may be done in one go.'}
 HelpdeskPolicy.must_change: {default: always}
 HelpdeskPolicy.caller_factors: {maxItems: 8}
