@@ -16,7 +16,7 @@ use std::time::Duration;
 const LIMIT: Duration = Duration::from_secs(300);
 /// No job gets this status, so it ends each job's part of the log.
 const END_OF_JOB: &str = "status=405";
-/// The LDAP requests by which the Admin site checks a session again, on whichever page comes when the last check is old.
+/// The LDAP requests by which a site checks a session again, on whichever page comes when the last check is old.
 const SESSION_CHECK: i32 = 3;
 /// A line of the log with these words adds this to the commits, reads, LDAP requests and listings.
 const PRICES: [(&str, [i32; 4]); 5] = [
@@ -245,7 +245,8 @@ pub(crate) async fn measure(users: usize) -> Costs {
 pub(crate) fn assert_within(costs: &Costs, budgets: &Costs) {
     assert_eq!(costs.len(), budgets.len());
     let is_over = |((job, cost), (_, budget)): &(&(&str, [i32; 4]), &(_, [i32; 4]))| {
-        let extra = [0, 0, if job.starts_with("GET /admin/") { SESSION_CHECK } else { 0 }, 0];
+        let may_check = job.starts_with("GET /admin/") || job.contains("/sign-out ");
+        let extra = [0, 0, if may_check { SESSION_CHECK } else { 0 }, 0];
         cost.iter().zip(budget).zip(extra).any(|((cost, budget), extra)| *cost > budget + extra)
     };
     let over = costs.iter().zip(budgets).filter(is_over);

@@ -220,9 +220,6 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     assert!(text.contains("Hugo Test set a new password"), "{text}");
     picture(&browser, "26-helpdesk-workflow-done").await;
     browser.press("العربية").await.unwrap();
-    browser.wait_for_text("البحث عن مستخدم").await.unwrap();
-    browser.fill("name", "alice").await.unwrap();
-    browser.submit().await.unwrap();
     browser.wait_for_text("آخر الأحداث").await.unwrap();
     look(&browser, "26-helpdesk-history-arabic").await;
 
