@@ -16,6 +16,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::Mutex as Turn;
 use tokio::time::timeout;
+use tracing::Instrument as _;
 
 /// How long an answer of the directory is cached.
 const CACHE_TTL: Span = Span::seconds(5);
@@ -68,6 +69,7 @@ impl SessionCheckCache {
             return cached.check.clone();
         }
         let check = timeout(DIRECTORY_TIMEOUT, check_session(ports, config, staff))
+            .instrument(tracing::debug_span!("session_check"))
             .await
             .unwrap_or(SessionCheck::Unknown);
         *cached =

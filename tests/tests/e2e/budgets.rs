@@ -16,7 +16,7 @@ use std::time::Duration;
 const LIMIT: Duration = Duration::from_secs(300);
 /// No job gets this status, so it ends each job's part of the log.
 const END_OF_JOB: &str = "status=405";
-/// The LDAP requests by which a site checks a session again, on whichever page comes when the last check is old.
+/// The LDAP requests by which a site checks a session again, on whichever page comes when the last check is old. They count apart.
 const SESSION_CHECK: i32 = 3;
 /// A line of the log with these words adds this to the commits, reads, LDAP requests and listings.
 const PRICES: [(&str, [i32; 4]); 5] = [
@@ -152,6 +152,7 @@ fn read_costs(log: &str) -> Vec<[i32; 4]> {
         }
     }
     let mut costs = vec![[0; 4]; job + 1];
+    let mut session_checks = costs.clone();
     for (line, job) in lines {
         let owner = if line.contains("api{route=") {
             Some(job)
@@ -163,9 +164,12 @@ fn read_costs(log: &str) -> Vec<[i32; 4]> {
             .zip(PRICES)
             .filter(|(_, (words, _))| line.contains(words))
         {
-            costs[job] = std::array::from_fn(|index| costs[job][index] + price[index]);
+            let sums = if line.contains("session_check") { &mut session_checks } else { &mut costs };
+            sums[job] = std::array::from_fn(|index| sums[job][index] + price[index]);
         }
     }
+    let worst = std::array::from_fn(|index| session_checks.iter().map(|cost| cost[index]).max().unwrap());
+    assert_eq!(worst, [0, 0, SESSION_CHECK, 0], "the cost of a check of a session");
     costs
         .into_iter()
         .skip(1)
@@ -244,10 +248,8 @@ pub(crate) async fn measure(users: usize) -> Costs {
 
 pub(crate) fn assert_within(costs: &Costs, budgets: &Costs) {
     assert_eq!(costs.len(), budgets.len());
-    let is_over = |((job, cost), (_, budget)): &(&(&str, [i32; 4]), &(_, [i32; 4]))| {
-        let may_check = job.starts_with("GET /admin/") || job.contains("/sign-out ");
-        let extra = [0, 0, if may_check { SESSION_CHECK } else { 0 }, 0];
-        cost.iter().zip(budget).zip(extra).any(|((cost, budget), extra)| *cost > budget + extra)
+    let is_over = |((_, cost), (_, budget)): &(&(&str, [i32; 4]), &(_, [i32; 4]))| {
+        cost.iter().zip(budget).any(|(cost, budget)| cost > budget)
     };
     let over = costs.iter().zip(budgets).filter(is_over);
     let lines: Vec<_> =
