@@ -1,7 +1,6 @@
 //! Reads files that are too large for memory line by line, by the rules of [`decode`](crate::decode).
 
 use crate::decode::{DecodeTextError, REPLACEMENT, TextEncoding, decode_cp850};
-use encoding_rs::UTF_8;
 use encoding_rs_io::{DecodeReaderBytes, DecodeReaderBytesBuilder};
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader};
@@ -40,11 +39,18 @@ impl<'a> RawLine<'a> {
     /// An error concerns only this line, so the next one can be read.
     pub fn text(self) -> Result<Cow<'a, str>, DecodeTextError> {
         let Self { bytes, number, encoding } = self;
-        if encoding == TextEncoding::Cp850 {
-            return Ok(Cow::Owned(decode_cp850(bytes)));
+        let text = match encoding {
+            TextEncoding::Cp850 => Cow::Owned(decode_cp850(bytes)),
+            TextEncoding::Standard(named) if named.is_ascii_compatible() => {
+                named.decode_without_bom_handling(bytes).0
+            }
+            TextEncoding::Standard(_) => String::from_utf8_lossy(bytes),
+        };
+        if text.contains(REPLACEMENT) {
+            Err(DecodeTextError::Invalid { line: number, encoding })
+        } else {
+            Ok(text)
         }
-        let text = str::from_utf8(bytes).ok().filter(|text| !text.contains(REPLACEMENT));
-        text.map(Cow::Borrowed).ok_or(DecodeTextError::Invalid { line: number, encoding })
     }
 }
 
@@ -57,18 +63,30 @@ pub struct LineReader<R> {
     bytes_read: u64,
     /// Whether the last line ended with a carriage return. A line feed after it belongs to the same line end.
     is_after_return: bool,
+    /// Whether all lines are UTF-8 although a code page was named. Lines of ASCII decide nothing.
+    is_misnamed: Option<bool>,
 }
 
 impl<R: BufRead> LineReader<R> {
     pub fn new(mut input: R, encoding: TextEncoding) -> io::Result<Self> {
         let encoding = encoding.for_file(input.fill_buf()?);
+        // In the other encodings, the bytes show where a line ends.
         let source = match encoding {
-            TextEncoding::Standard(source) if source != UTF_8 => Some(source),
+            TextEncoding::Standard(source) if !source.is_ascii_compatible() => Some(source),
             _ => None,
         };
+        let is_misnamed = (source.is_some() || encoding == TextEncoding::default()).then_some(false);
         let input = DecodeReaderBytesBuilder::new().bom_sniffing(false).encoding(source).build(input);
         let input = BufReader::new(input);
-        Ok(Self { input, encoding, line: Vec::new(), line_number: 0, bytes_read: 0, is_after_return: false })
+        Ok(Self {
+            input,
+            encoding,
+            line: Vec::new(),
+            line_number: 0,
+            bytes_read: 0,
+            is_after_return: false,
+            is_misnamed,
+        })
     }
 
     /// The number of the last line, counted from 1.
@@ -77,7 +95,7 @@ impl<R: BufRead> LineReader<R> {
         self.line_number
     }
 
-    /// How many bytes were read, counted after their conversion to UTF-8.
+    /// How many bytes were read. UTF-16 is counted after its conversion to UTF-8.
     #[must_use]
     pub fn bytes_read(&self) -> u64 {
         self.bytes_read
@@ -90,7 +108,11 @@ impl<R: BufRead> LineReader<R> {
     pub fn next_line(&mut self) -> Result<Option<RawLine<'_>>, LineError> {
         self.line.clear();
         if !self.read_line()? {
-            return Ok(None);
+            let refusal = DecodeTextError::IsUtf8(self.encoding);
+            return if self.is_misnamed == Some(true) { Err(refusal.into()) } else { Ok(None) };
+        }
+        if self.is_misnamed != Some(false) && !self.line.is_ascii() {
+            self.is_misnamed = Some(str::from_utf8(&self.line).is_ok());
         }
         self.line_number = self.line_number.saturating_add(1);
         let mut line = self.line.as_slice();
@@ -203,6 +225,19 @@ mod tests {
         }
         let error = lines(b"one\r\ntwo\r\nthr\0ee", TextEncoding::default()).unwrap_err();
         assert!(error.to_string().starts_with("line 3 contains a NUL byte"), "{error}");
+    }
+
+    #[test]
+    fn utf8_is_refused_in_a_code_page_as_in_a_whole_text() {
+        for label in ["cp850", "windows-1252", "shift_jis", "utf-8"] {
+            for bytes in [&b"a\nb"[..], b"a\n\xc3\xa4\nb", b"\xc3\xa4\n\xc4", b"\xc4\n\xc3\xa4"] {
+                let encoding = label.parse().unwrap();
+                let refusal = DecodeTextError::IsUtf8(encoding);
+                let is_refused =
+                    matches!(lines(bytes, encoding), Err(LineError::NotText(error)) if error == refusal);
+                assert_eq!(is_refused, decode_as(bytes, encoding) == Err(refusal), "{label} {bytes:?}");
+            }
+        }
     }
 
     #[test]

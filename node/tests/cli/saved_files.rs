@@ -75,11 +75,8 @@ fn check_reader(command: &str, file: &Path, template: &str) {
             assert!(output.contains("--encoding"), "{command}: {output}");
             let output = read(&bytes, &["--encoding", encoding]);
             assert!(output.contains(word), "{command} --encoding {encoding}: {output}");
-            // The commands for breached passwords read line by line, and never see a whole file.
-            if !name.ends_with(".txt") {
-                let output = read(text.as_bytes(), &["--encoding", encoding]);
-                assert!(output.contains(&format!("{name}: it is UTF-8, not")), "{command}: {output}");
-            }
+            let output = read(text.as_bytes(), &["--encoding", encoding]);
+            assert!(output.contains(&format!("{name}: it is UTF-8, not")), "{command}: {output}");
         }
     }
 }
