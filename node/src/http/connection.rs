@@ -12,7 +12,7 @@ use bytes::Bytes;
 use futures::{Stream, StreamExt as _};
 use http::{HeaderValue, Request, Response, StatusCode};
 use http_body_util::{BodyExt, Full, Limited};
-use hyper::body::Incoming;
+use hyper::body::{Body as _, Incoming};
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use passquorum_containment::{PanicError, contain_async};
@@ -31,7 +31,7 @@ const HEADER_TIMEOUT: Duration = Duration::from_secs(30);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time limit for a peer that reads nothing of an answer.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long an answer waits for the rest of a refused body: in all, and for each part.
+/// How long the rest of a refused body is read: in all, and for each part.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(30);
 const DRAIN_PAUSE_TIMEOUT: Duration = Duration::from_secs(5);
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -72,19 +72,22 @@ where
     }
 }
 
-/// Drops what the handler has left of the body before it answers. Closing the connection on a client that still sends would
-/// lose the answer, such as a 413.
+/// Drops what the handler has left of the body while the answer goes out. Closing the connection on a client that still sends
+/// would lose the answer, such as a 413.
 async fn respond(router: Router, request: Request<Incoming>) -> Response<Body> {
     let (head, body) = request.into_parts();
-    let body = Arc::new(Mutex::new(body.into_data_stream().fuse()));
-    let lent = Body::from_stream(Pin::new(Arc::clone(&body).lock_owned().await));
+    let kept = (!body.is_end_stream()).then(|| Arc::new(Mutex::new(body.into_data_stream().fuse())));
+    let lent = match &kept {
+        Some(body) => Body::from_stream(Pin::new(Arc::clone(body).lock_owned().await)),
+        None => Body::empty(),
+    };
     let pending = router.oneshot(Request::from_parts(head, lent));
     let Ok(Ok(response)) = tokio::time::timeout(REQUEST_TIMEOUT, pending).await else {
         return timeout_response();
     };
     // A handler that streams its answer may still have the body.
-    if let Ok(mut rest) = body.try_lock() {
-        let _ = tokio::time::timeout(DRAIN_TIMEOUT, drain(&mut *rest)).await;
+    if let Some(rest) = kept.and_then(|body| body.try_lock_owned().ok()).filter(|rest| !rest.is_done()) {
+        tokio::spawn(tokio::time::timeout(DRAIN_TIMEOUT, drain(Pin::new(rest))));
     }
     response
 }
@@ -272,10 +275,20 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_refusal_does_not_wait_long_for_a_body_that_does_not_come() {
-        let (answer, took) = answer_to("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
-        assert!(answer.starts_with("HTTP/1.1 405"), "{answer}");
-        assert_eq!(took.as_secs(), DRAIN_PAUSE_TIMEOUT.as_secs());
+    async fn a_refusal_does_not_wait_for_the_body() {
+        for rest in ["\r\nhalf", "Expect: 100-continue\r\n\r\n"] {
+            let (mut client, server) = tokio::io::duplex(1024);
+            let (_stopper, stop) = shutdown::channel();
+            let started_at = Instant::now();
+            let served = tokio::spawn(serve(server, Router::new(), (), stop));
+            let request = format!("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n{rest}");
+            client.write_all(request.as_bytes()).await.unwrap();
+            let mut status = [0; 12];
+            client.read_exact(&mut status).await.unwrap();
+            assert_eq!((&status, started_at.elapsed().as_secs()), (b"HTTP/1.1 404", 0), "{rest}");
+            served.await.unwrap();
+            assert_eq!(started_at.elapsed().as_secs(), DRAIN_PAUSE_TIMEOUT.as_secs(), "{rest}");
+        }
     }
 
     #[tokio::test(start_paused = true)]
