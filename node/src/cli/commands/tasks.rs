@@ -99,19 +99,27 @@ async fn list_leavers(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&response.to_string());
     }
-    let LeaverList { id, accounts } = serde_json::from_value(response)?;
-    if accounts.is_empty() {
+    let list: LeaverList = serde_json::from_value(response)?;
+    if list.accounts.is_empty() {
         return print_line("no account needs confirmation");
     }
     let mut rows = vec![["ACCOUNT", "STATUS", "SINCE"].map(str::to_owned)];
-    rows.extend(accounts.iter().map(|account| {
-        [escape_controls(account.label()), account.status_label().to_owned(), utc::format(account.since)]
+    rows.extend(list.accounts.iter().map(|account| {
+        [escape_controls(account.label()), escape_controls(&account.cause()), utc::format(account.since)]
     }));
     print_line(&format_table(&rows))?;
+    for (cause, count) in list.count_by_cause() {
+        print_line(&format!("{}: {count}", escape_controls(&cause)))?;
+    }
+    if list.has_unknown_causes() {
+        return print_line(
+            "a directory is slow or down, so it is unknown why these accounts are listed; try again in a minute",
+        );
+    }
     print_line("a missing account may only be hidden by a permission, a filter or the search base")?;
     print_line(&format!(
         "if all these users have left, run: passquorum realm task leavers --confirm {}",
-        escape_controls(&id)
+        escape_controls(&list.id)
     ))
 }
 

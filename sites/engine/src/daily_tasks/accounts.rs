@@ -19,6 +19,8 @@ pub(super) struct AccountListing {
     pub(super) disabled: BTreeMap<KeyedHash, Vec<UserRef>>,
     /// The members of the groups and OUs of leavers, with each connection in which they are.
     pub(super) leaver_members: BTreeMap<KeyedHash, Vec<UserRef>>,
+    /// The configured names of the groups and OUs that each of them is in.
+    pub(super) leaver_objects: BTreeMap<KeyedHash, BTreeSet<DistinguishedName>>,
     /// The groups and OUs of leavers whose members are unknown.
     pub(super) unknown_leaver_objects: Vec<DistinguishedName>,
     /// Those who have a profile that this realm can decrypt.
@@ -35,12 +37,13 @@ impl AccountListing {
         for source in users::listing::get_all(ports, config, freshness).await? {
             let subjects = users::Subjects::new(ports, source.connection.id);
             let scope = config.general.leaver_scope(source.connection.id);
-            let members = scope.map(|scope| listing.find_members(&source, scope)).unwrap_or_default();
+            let mut members = scope.map(|scope| listing.find_members(&source, scope)).unwrap_or_default();
             for account in &source.accounts {
                 let user = source.user(account);
                 let subject = subjects.of(account.guid)?;
                 listing.with_profile.extend(account.has_own_profile.then_some(subject));
-                if members.contains(&account.guid) {
+                if let Some(objects) = members.remove(&account.guid) {
+                    listing.leaver_objects.entry(subject).or_default().extend(objects);
                     listing.leaver_members.entry(subject).or_default().push(user.clone());
                 }
                 if account.status.disabled {
@@ -54,11 +57,19 @@ impl AccountListing {
         Ok(listing)
     }
 
-    fn find_members(&mut self, source: &Listing, scope: &UserScope) -> BTreeSet<ObjectGuid> {
-        let mut found = BTreeSet::new();
+    fn find_members(
+        &mut self,
+        source: &Listing,
+        scope: &UserScope,
+    ) -> BTreeMap<ObjectGuid, Vec<DistinguishedName>> {
+        let mut found = BTreeMap::<ObjectGuid, Vec<DistinguishedName>>::new();
         for name in scope.allowed_groups.iter().chain(&scope.allowed_ous) {
             match source.members(name) {
-                Some(members) => found.extend(members.map(|account| account.guid)),
+                Some(members) => {
+                    for account in members {
+                        found.entry(account.guid).or_default().push(name.clone());
+                    }
+                }
                 None => self.unknown_leaver_objects.push(name.clone()),
             }
         }

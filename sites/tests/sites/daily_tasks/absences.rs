@@ -47,6 +47,11 @@ async fn count_notices(world: &World, code: FindingCode) -> usize {
     notices::list(&world.ports()).await.iter().filter(|notice| notice.code == code).count()
 }
 
+pub(super) async fn unconfirmed_finding(world: &World) -> String {
+    let notices = notices::list(&world.ports()).await;
+    notices.into_iter().find(|notice| notice.code == FindingCode::LeaversUnconfirmed).unwrap().what
+}
+
 #[tokio::test]
 async fn only_an_unbroken_period_clears_a_disabled_account() {
     let (world, users) = world_with_apps().await;
@@ -98,7 +103,8 @@ async fn a_missing_account_is_cleared_only_if_confirmed_and_still_missing() {
     assert!(confirm_leavers(&world.ports(), &Actor::Realm, &outdated.id).await.is_err());
     run_after(&world, 1).await;
     assert_eq!(have_apps(&world, users), [true, true]);
-    assert_eq!(count_notices(&world, FindingCode::LeaversUnconfirmed).await, 1);
+    let finding = unconfirmed_finding(&world).await;
+    assert!(finding.ends_with("Deleted or hidden: 2."), "{finding}");
 
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/tasks").await;

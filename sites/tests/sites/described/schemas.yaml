@@ -659,7 +659,8 @@ DailyTaskName: {rust: TaskKind}
 LeaverConfirmation: {rust: ConfirmLeaversRequest}
 LeaverList: {rust: LeaverList}
 LeaverList.id: {description: 'Changes with the accounts.'}
-LeaverList.accounts.status: {description: '`disabled` includes the members of a group or OU of leavers who have expired or whom no policy serves.'}
+LeaverList.accounts.status: {description: '`enabled`: it has expired or no policy serves it, or it is back since the last run. `unknown`: a directory is slow or down; ask again.'}
+LeaverList.accounts.member_of: {description: 'The groups and OUs of leavers that the account is in.'}
 AskedTask: {rust: RunTaskRequest}
 AskedTask.accept_losses: {description: 'With `statistics`: accepts that the users of the finding `users-lost` can no longer reset.'}
 AskedTask.task: {$ref: '#/components/schemas/DailyTaskName'}
