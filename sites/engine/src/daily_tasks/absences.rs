@@ -9,7 +9,7 @@ use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::user_methods::removal::{self, ProfileRemoval};
-use crate::users::listing::{Freshness, Job};
+use crate::users::listing::{self, Freshness, Job};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::state::RealmState;
@@ -38,6 +38,13 @@ struct DueAccount<'a> {
     cause: LeaverCause,
     /// The account in each connection that shows the cause.
     entries: &'a [UserRef],
+}
+
+impl DueAccount<'_> {
+    /// The `objectGUID`, for the log. A missing account has none.
+    fn guid(&self) -> Option<String> {
+        self.entries.first().map(|user| user.guid.to_string())
+    }
 }
 
 /// With a `domain`, it clears only the members of that domain's groups and OUs of leavers.
@@ -70,11 +77,12 @@ pub(super) async fn clear_due_accounts(
                 absences.remove(&subject);
             }
             Ok(LeaverVerdict::Served) => {
-                tracing::warn!(%subject, "a policy still serves a member of a group or OU of leavers; disable the account");
+                tracing::warn!(%subject, user = account.guid(), "a policy still serves a member of a group or OU of leavers; disable the account");
                 absences.remove(&subject);
                 counts.failed += 1;
             }
-            Err(error) => record_failure(&mut counts, subject, &error.into()),
+            // Not audited: the user may still be served, and rules take a failed removal for a removal.
+            Err(error) => count_failure(ports, config, &mut counts, &account, &error.into()).await?,
         }
     }
     let mut ready = hold_for_confirmation(due, &mut absences, accounts.enabled.len());
@@ -93,15 +101,36 @@ pub(super) async fn clear_due_accounts(
         let has_period = period.is_some() && !accounts.enabled.contains(&account.subject);
         match clear_account(ports, config, &account, has_period).await {
             Ok(is_cleared) => counts.people += u64::from(is_cleared),
-            Err(error) => record_failure(&mut counts, account.subject, &error),
+            Err(error) => {
+                audit_failure(ports, account.subject, &error).await?;
+                count_failure(ports, config, &mut counts, &account, &error).await?;
+            }
         }
     }
     Ok(counts)
 }
 
-fn record_failure(counts: &mut TaskCount, subject: KeyedHash, error: &AppError) {
-    tracing::warn!(%subject, failure = %error, cause = error.cause.as_deref(), "cannot clear a leaver's account; the next run tries again");
+/// Fails if a directory has gone down, so that the run waits for it. Otherwise each remaining account would wait and fail in turn.
+async fn count_failure(
+    ports: &Ports,
+    config: &RealmConfig,
+    counts: &mut TaskCount,
+    account: &DueAccount<'_>,
+    error: &AppError,
+) -> Result<(), AppError> {
+    tracing::warn!(subject = %account.subject, user = account.guid(), failure = %error, cause = error.cause.as_deref(), "cannot clear a leaver's account; the next run tries again");
     counts.failed += 1;
+    Ok(listing::check_connections(ports, config).await?)
+}
+
+async fn audit_failure(ports: &Ports, subject: KeyedHash, error: &AppError) -> Result<(), AppError> {
+    let result = match error.code {
+        ErrorCode::UnknownOutcome => TicketResult::Unknown,
+        code => TicketResult::Failed { code: code.as_str().to_owned() },
+    };
+    let reason = error.cause.clone().unwrap_or_else(|| error.to_string());
+    let note = format!("cannot clear a leaver's account: {reason}");
+    ports.record_audit(Actor::Realm, AuditEvent::Unregistered(result), Some(subject), &note).await
 }
 
 /// The records that the listing calls for, and the accounts that it shows as due. Only those that have something to lose get a record.

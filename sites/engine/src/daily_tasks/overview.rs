@@ -150,6 +150,11 @@ fn explain_run(task: DailyTask, run: &TaskRun) -> Option<String> {
     if let Some(count) = run.too_new {
         return Some(format!("{count} skipped: too new. Accounts under an hour old wait for a later run."));
     }
+    if task.kind() == TaskKind::Leavers && run.counted.failed > 0 {
+        let note = "The page Audit names the users whose removal failed, and why. The leader's log also has those whom a policy \
+                    still serves or who could not be checked, and missing groups.";
+        return Some(note.to_owned());
+    }
     if run.ended_at.is_none() || run.counted.people > 0 {
         return None;
     }

@@ -201,6 +201,15 @@ pub(crate) async fn get_configured(
     Ok(get(ports, connection, configured_content(config, id), freshness).await?)
 }
 
+/// Fails if any directory is down.
+pub(crate) async fn check_connections(ports: &Ports, config: &RealmConfig) -> Result<(), DirectoryError> {
+    let connections: Vec<_> = config.user_connections().map(|connection| connection.id).collect();
+    for connection in connections {
+        ports.directories.open(connection).await?.check_connection().await?;
+    }
+    Ok(())
+}
+
 /// The listings of all directories. While one is down, the others are not listed again and again.
 pub(crate) async fn get_all(
     ports: &Ports,
@@ -208,9 +217,7 @@ pub(crate) async fn get_all(
     freshness: Freshness,
 ) -> Result<Vec<Arc<Listing>>, AppError> {
     let connections: Vec<_> = config.user_connections().map(|connection| connection.id).collect();
-    for connection in &connections {
-        ports.directories.open(*connection).await?.check_connection().await?;
-    }
+    check_connections(ports, config).await?;
     let mut listings = Vec::new();
     for connection in connections {
         listings.push(get_configured(ports, config, connection, freshness).await?);
