@@ -5,6 +5,7 @@
 mod attack;
 mod classification;
 mod linked_accounts;
+mod minimal_sets;
 mod remedies;
 pub mod review;
 mod routing;
@@ -73,7 +74,7 @@ impl AttackAsset {
         Self::PolicyAdministrator,
     ];
 
-    /// Those that can matter under this policy. Each one doubles the search.
+    /// Those that can matter under this policy.
     fn relevant_to(config: &RealmConfig, policy: &ManagementPolicy) -> Vec<Self> {
         let safeguards = &policy.safeguards;
         let mut assets = Self::COMMON.to_vec();
@@ -406,41 +407,29 @@ fn find_paths(
     assets: &[AttackAsset],
     query: AttackPathQuery,
 ) -> Vec<AttackPath> {
-    let subset = |bits: u32| {
-        (0..)
-            .zip(assets.iter().copied())
-            .filter(|(bit, _)| bits >> bit & 1 == 1)
-            .map(|(_, asset)| asset)
-            .collect()
+    let sets = minimal_sets::find(assets, |needs| attacks.iter().any(|attack| attack.steps(needs).is_some()));
+    let to_path = |needs: BTreeSet<AttackAsset>| {
+        let steps = attacks.iter().find_map(|attack| attack.minimal_steps(&needs))?;
+        let is_guessable = needs.iter().all(|asset| {
+            matches!(
+                asset,
+                AttackAsset::Password
+                    | AttackAsset::Answers
+                    | AttackAsset::Mailbox
+                    | AttackAsset::InsideAccess
+            )
+        });
+        let descriptions = steps.iter().map(ToString::to_string).collect();
+        let mut path = AttackPath { needs, steps: descriptions, weak: is_guessable, through: None };
+        // A user's first factor has to rest on something, and the password is all that they have.
+        let is_first_registration = !query.traits.is_privileged
+            && !query.has_factor
+            && path.needs_only_password()
+            && steps.iter().any(AttackStep::registers_factor);
+        path.weak &= !is_first_registration;
+        Some(path)
     };
-    let mut sets: Vec<BTreeSet<AttackAsset>> = (1..1 << assets.len()).map(subset).collect();
-    sets.sort_by_key(BTreeSet::len);
-    let mut paths: Vec<AttackPath> = Vec::new();
-    for needs in sets {
-        if !paths.iter().any(|path| path.needs.is_subset(&needs))
-            && let Some(steps) = attacks.iter().find_map(|attack| attack.minimal_steps(&needs))
-        {
-            let is_guessable = needs.iter().all(|asset| {
-                matches!(
-                    asset,
-                    AttackAsset::Password
-                        | AttackAsset::Answers
-                        | AttackAsset::Mailbox
-                        | AttackAsset::InsideAccess
-                )
-            });
-            let descriptions = steps.iter().map(ToString::to_string).collect();
-            let mut path = AttackPath { needs, steps: descriptions, weak: is_guessable, through: None };
-            // A user's first factor has to rest on something, and the password is all that they have.
-            let is_first_registration = !query.traits.is_privileged
-                && !query.has_factor
-                && path.needs_only_password()
-                && steps.iter().any(AttackStep::registers_factor);
-            path.weak &= !is_first_registration;
-            paths.push(path);
-        }
-    }
-    paths
+    sets.into_iter().filter_map(to_path).collect()
 }
 
 /// Puts the weakest first, and drops each way that needs all that another one needs.

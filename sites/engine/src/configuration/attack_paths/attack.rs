@@ -2,6 +2,8 @@
 //!
 //! It mirrors the guard (`methods/guard.rs`). A property test compares it with the engine. It assumes that
 //! the user has answers and an email address, and that the guard does not insist on a passkey.
+//!
+//! Invariant: a further asset closes no way, except that access to the company network changes the location. The search relies on it.
 
 pub(super) mod approver;
 mod helpdesk;
@@ -170,15 +172,19 @@ impl AttackerState<'_> {
 }
 
 impl<'c> AttackScenario<'c> {
-    /// The steps by which these assets lead to a new password, without any that the attacker could do without.
-    pub(super) fn minimal_steps(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
+    /// The steps by which these assets lead to a new password.
+    pub(super) fn steps(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
         // They choose the proofs, the limits on guesses and the tasks of the helpdesk.
-        if assets.contains(&AttackAsset::PolicyAdministrator) {
-            let step =
-                AttackStep { gain: AttackGain::Password(self.goal), surface: AttackSurface::EditedPolicy };
-            return self.config.is_delegated(self.policy.id).then(|| vec![step]);
+        if assets.contains(&AttackAsset::PolicyAdministrator) && self.config.is_delegated(self.policy.id) {
+            let gain = AttackGain::Password(self.goal);
+            return Some(vec![AttackStep { gain, surface: AttackSurface::EditedPolicy }]);
         }
-        let mut steps = self.search(assets, &|_| true)?;
+        self.search(assets, &|_| true)
+    }
+
+    /// The same, without any that the attacker could do without.
+    pub(super) fn minimal_steps(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
+        let mut steps = self.steps(assets)?;
         for omitted in steps.clone().into_iter().rev() {
             let is_allowed = |gain| gain != omitted.gain && steps.iter().any(|step| step.gain == gain);
             steps = self.search(assets, &is_allowed).unwrap_or(steps);
