@@ -28,6 +28,7 @@ function sortedDictionary() {
   const source = readFileSync("zxcvbn-ts/common.js", "utf8");
   /** @type {string[]} */
   const ranked = runInNewContext(`${source}\nzxcvbnts["language-common"].dictionary["passwords-common"]`);
+  // Only these keep their exact ranks, so that the page stays within 300 KB. The others are off by up to a factor of four.
   const words = ranked.slice(0, 1000);
   while (words.length < ranked.length) words.push(...ranked.slice(words.length, words.length * 4).sort());
   return source.replace(/(?<=var passwords = decompress\().*(?=\);)/, () => JSON.stringify(frontCoded(words)));

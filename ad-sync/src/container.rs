@@ -12,6 +12,8 @@
 //!
 //! Rights of the access account: create `serviceConnectionPoint` objects in the parent of the container, and write its
 //! two attributes. The account that creates an object owns it.
+//!
+//! The container is not a user object, since that would need guarding and greater rights.
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
@@ -34,6 +36,7 @@ pub(crate) const OBJECT_CLASS: &str = "serviceConnectionPoint";
 pub(crate) const FENCE_ATTR: &str = "adminDescription";
 pub(crate) const DOCUMENT_ATTR: &str = "serviceBindingInformation";
 /// A number that grows with each change of the object on one domain controller.
+/// It is polled, because `DirSync` either needs the right to replicate everything or hides what the account may not read.
 pub(crate) const USN_CHANGED_ATTR: &str = "uSNChanged";
 const FENCE_PREFIX: &str = "pq1";
 pub(crate) const NO_SUCH_OBJECT: u32 = 32;

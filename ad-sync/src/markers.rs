@@ -4,6 +4,8 @@
 //! Markers have no fence: a former leader's late write costs a wrong reminder until the next comparison.
 //!
 //! Rights of the access account: those for the points. The account that creates an object may set its access list.
+//!
+//! Clients do not ask a node instead, since that would either reveal who is registered or need Kerberos.
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};

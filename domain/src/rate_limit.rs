@@ -2,6 +2,8 @@
 //!
 //! Nothing of this is replicated: each node counts for itself, in memory. Invariants: memory is bounded, and the
 //! time comes in from outside. The caller of this module refuses the request and chooses the answer.
+//!
+//! So a flood costs no log entries, and with three nodes a source can send three times its limit.
 
 mod refusals;
 mod source_semaphore;

@@ -17,6 +17,8 @@
 //! Invariants: what is written reads back as the same configuration; no secret is ever in it (a sealed password is the
 //! word `kept`, and stays as it is in the realm, as the path of a webhook does that is `/(kept)`); whatever is unknown, missing or not valid is a problem with its file
 //! and line, and all problems are told at once. Only [`folder`] touches a disk.
+//!
+//! The files are TOML, because YAML's crate is unmaintained and JSON has no comments.
 
 #[cfg(test)]
 pub(crate) mod arbitrary;

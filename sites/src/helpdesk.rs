@@ -1,4 +1,7 @@
 //! The Helpdesk site: its routes and pages.
+//!
+//! Its pages answer a form directly, because a redirect would have to store a temporary access code that is shown only
+//! once.
 
 mod approvals;
 mod call;

@@ -2,6 +2,8 @@
 //!
 //! Pages name a file as `/static/NAME?v=HASH`. Only a node whose file has that hash lets browsers keep it for good.
 //! `ops/static-files.mjs` writes the compressed forms. No other response is compressed, since its length could reveal a secret.
+//!
+//! The hash is in the query, so that during an upgrade any node can answer, possibly with the other release's file.
 
 pub(crate) mod negotiation;
 

@@ -3,6 +3,8 @@
 //! On disk, the state is the snapshot and the log after it. Applying an entry writes nothing; after a restart openraft
 //! applies the entries after the snapshot again. Readers get a consistent copy of the machine, which is replaced after
 //! each applied batch. This module must not know the meaning of a command.
+//!
+//! Writing the state at every command would take half of the processor time, and make nothing more durable.
 
 use std::io;
 use std::marker::PhantomData;
@@ -135,6 +137,7 @@ impl<C, M: StateMachine> StateStore<C, M> {
     }
 
     /// Applies entries once they are durable in this member's log. Peers take a member that has lost an applied entry for an old disk.
+    /// A leader's slow disk therefore slows every write.
     ///
     /// # Errors
     /// The log cannot be written, or an entry is applied already.

@@ -3,6 +3,8 @@
 //! This is a DCE/RPC client for that one call: [`find_port`] asks the endpoint mapper, and [`SamrClient`] makes the call,
 //! signed and encrypted with NTLMv2. The caller supplies connections, randomness and time limits. No answer panics,
 //! and none makes this crate allocate more than a few packets.
+//!
+//! The only other crate for this is young, and made for attacks.
 
 #[cfg(any(test, fuzzing))]
 #[doc(hidden)]

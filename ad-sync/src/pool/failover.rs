@@ -1,4 +1,7 @@
 //! Decides when a request goes on to the next controller, and which controller is preferred afterwards.
+//!
+//! An unknown refusal goes on, since no list of a server's faults is complete. So a request that is itself wrong reaches
+//! every controller.
 
 use super::{ControllerLease, ControllerPreference, FAILOVER_TIMEOUT, LdapPool, lock};
 use crate::connection::RESPONSE_TIMEOUT;

@@ -2,6 +2,8 @@
 //!
 //! Two DNs that are equal as text name the same object. In all other cases the domain controller is asked: it accepts
 //! more spellings than this program knows, and reports missing objects.
+//!
+//! If DNs were only compared as text, renaming a denied OU would let its users in.
 
 use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, REFERRAL, filter};
 use crate::error::LdapRequestError;

@@ -4,6 +4,9 @@
 //! The digits never enter the log. It has their keyed hash, which covers the run too. Attempts are counted as for
 //! answers. A visitor who is no user gets a code as well, which is sent nowhere, so that both cases cost the same
 //! time.
+//!
+//! The state holds the code, since one in a cookie could be used twice. A user who has passed a method has a second one,
+//! which a stranger cannot replace. Code and email are one command, so a crash leaves no unsent code.
 
 use crate::types::ids::{EmailId, KeyedHash};
 use crate::types::sealed::Sealed;

@@ -1,4 +1,7 @@
 //! How the pages look: the organisation's own logo, colours, name, help text and footer.
+//!
+//! The logo is in the configuration, so that it needs no commands or storage of its own. Every revision has it, so its size
+//! is limited.
 
 mod colour;
 mod logo;

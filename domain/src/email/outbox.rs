@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 /// the email's id before the email is proposed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailMessage {
+    /// Only one, since a server may accept one of several recipients and refuse another.
     pub to: EmailAddress,
     /// Its `Message-ID`, without the angle brackets: the same at each attempt.
     pub message_id: String,

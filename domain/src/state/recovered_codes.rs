@@ -2,6 +2,9 @@
 //! reset leaves its date in the directory.
 //!
 //! Invariants: a user has a status only while they have the set of codes that it is about; no code counts before its user is judged.
+//!
+//! Codes are kept where possible, since they are all that some users have. An accepted rollback voids all, because a
+//! reverted realm has entries from after the lost ones.
 
 use super::RealmState;
 use crate::authentication::email_code::SealedEmail;

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use zeroize::Zeroizing;
 
 const KDF_SALT: &[u8] = b"passquorum offline reset 1";
-/// A challenge is a random number, and then proof of the key.
+/// A challenge is a random number, and then proof of the key. A restored disk would repeat a counter.
 const RANDOM_BITS: usize = 6 * BITS_PER_CHAR;
 const KEY_BITS: usize = 3 * BITS_PER_CHAR;
 /// A response is proof of user and challenge, and then proof of the password too.

@@ -2,6 +2,8 @@
 //! whether they enforce them, and commits what changes.
 //!
 //! As for the mirror, a node writes only what it has just read linearizably in its own term, under that fence.
+//!
+//! The leader asks, because a heartbeat in the directory would be replicated all day.
 
 mod breach_list;
 mod publish;

@@ -1,6 +1,8 @@
 //! Lets the leader keep a signed position of the log in each directory, and stop the realm if its log lacks the entry that it finds there.
 //!
 //! Invariants: a position is replaced only after it was compared; a directory that fails, and a text that cannot be verified, stop nothing.
+//!
+//! No change waits for the position, or each reset would fail with the directory's write.
 
 mod directories;
 

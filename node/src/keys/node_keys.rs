@@ -5,6 +5,9 @@
 //! the host. The realm's keys are not in this folder. `backup.key` has the same protection until an operator takes it away.
 //!
 //! The node trusts the first CA in `authority.crt`. Once a replacement of the CA has begun, it trusts those in `trust.json`.
+//!
+//! `trust.json` has a version: the node needs its CAs before it has a state, and a replay of the log must not bring dropped
+//! ones back.
 
 use crate::host::key_protection::{KeyFileContent, KeyProtection, ProtectionError};
 use crate::host::secret_file::{self, SecretFileError};

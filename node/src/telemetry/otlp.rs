@@ -7,6 +7,8 @@
 //! thread's own log lines are not sent to the collector, because they could cause an endless loop. The log filter
 //! decides which records exist. Nothing is redacted here, since no secret gets into the log (see
 //! [`crate::telemetry::log`]).
+//!
+//! A caller's `traceparent` is ignored, because anybody could write into another's trace.
 
 mod collector;
 mod fields;

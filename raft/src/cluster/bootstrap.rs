@@ -30,7 +30,7 @@ pub struct LogEnd {
 /// The contents of a stopped member's disk.
 #[derive(Debug, Clone)]
 pub struct RecoveredState {
-    /// The state with every entry of the log applied. The last entries may never have been acknowledged.
+    /// The state with every entry of the log applied. The last entries may never have been acknowledged, but may have been committed.
     pub state: Arc<RealmState>,
     /// The end of the log.
     pub log_end: LogEnd,

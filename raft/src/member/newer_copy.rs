@@ -2,6 +2,9 @@
 //! of one. The voter then decides nothing until an operator has chosen: by a recovery on the learner, or by accepting the rollback.
 //!
 //! A voter believes only what it has fetched from the learner's registered address, and what it or its leader has verified.
+//!
+//! A site learner holds the keys anyway, while a DMZ node or a writer of the mirror could forge the evidence. The evidence
+//! is kept on disk, because the position may be deleted, and a compacted log cannot be compared with it.
 
 use super::rollback::{STOP_IMPACT, choice_advice, exclude_each_other};
 use crate::integrity::store::{CommonRollbacks, DIRECTORY, RollbackWitness, find_witness};

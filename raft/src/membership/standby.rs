@@ -1,4 +1,6 @@
 //! The switch to the standby before an orderly stop.
+//!
+//! The standby never takes over after a crash: it may lack the last writes, such as a used code.
 
 use super::roles::other_voters;
 use crate::member::Member;

@@ -1,4 +1,6 @@
 //! Sends a stream of appends to one member as separate requests, several at a time.
+//!
+//! The previous release understands separate requests. One that overtakes another is sent again.
 
 use crate::replication::witness::WitnessTable;
 use crate::types::TypeConfig;
@@ -14,7 +16,7 @@ use tokio::time::{Instant, timeout_at};
 const MAX_APPENDS_IN_FLIGHT: usize = 4;
 /// Commits that follow each other this closely are a burst.
 const BURST_GAP: Duration = Duration::from_millis(10);
-/// In a burst, the news of a commit waits this long for the next entries.
+/// In a burst, the news of a commit waits this long for the next entries. That delays a follower's reads as long.
 const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
 type Append = AppendEntriesRequest<TypeConfig>;

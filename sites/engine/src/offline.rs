@@ -3,6 +3,8 @@
 //!
 //! Invariants: whatever speaks against a response is found before the password is set; a response is committed only after the
 //! directory has taken the password, and shown only after it is committed; only the run that asked reads it again.
+//!
+//! In another order, a computer could take a password that the domain refused.
 
 pub mod management;
 pub mod spelling;

@@ -1,4 +1,7 @@
 //! Reads the history page by page, latest first.
+//!
+//! Reports are computed here and not in SQL, so that both kinds of store give the same result. A ranking therefore reads
+//! every entry of its period.
 
 use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::state::audit::EventOutcome;

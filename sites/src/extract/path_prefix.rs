@@ -2,6 +2,8 @@
 //!
 //! A request is under the prefix if its path begins with it, or if a proxy has removed it and names it in `X-Forwarded-Prefix`. Its response
 //! gets the prefix in `Location` and in the URLs of a page. Other requests are served at the root, for health checks and joining nodes.
+//!
+//! Add any new HTML attribute with a URL to this layer.
 
 use axum::Router;
 use axum::body::{Body, to_bytes};

@@ -1,6 +1,8 @@
 //! *Custom activity*: a step that an administrator builds from a form, a script, and a node command that receives the
 //! input. It must follow a proof of identity and never counts as one. In a helpdesk workflow it can also come first,
 //! for the operator.
+//!
+//! Scripts receive only attributes from a fixed list, since a list of forbidden ones would miss the next secret.
 
 mod control;
 

@@ -1,4 +1,6 @@
 //! The methods that an objection suspends until a person clears or removes them.
+//!
+//! An objection removes no method, because anybody who reads the mailbox can object. Nothing expires, because a thief could wait.
 
 use super::ApplyContext;
 use crate::authentication::grant::{MaskedAccount, MethodId, TrustLoss};

@@ -1,4 +1,6 @@
 //! Keeps records whole while a webhook waits for them. An entry alone has only their flat form.
+//!
+//! Backups lack this table, and a new node fills it only from the audit window. The leader asks the other voters.
 
 use super::EmbeddedStore;
 use super::file::SqliteError;

@@ -1,5 +1,8 @@
 //! Takes this node's scheduled backups, and reports how each ended. The state says when one is due, so a node that
 //! stops midway begins again at its next start.
+//!
+//! Nodes take turns by waiting a limited time for each other, and each announces only its own backups: with a shared lock
+//! or a forged announcement, one site learner could stop them all. Two slow backups may overlap.
 
 use super::folder::BackupFolder;
 use super::resolve_folder;

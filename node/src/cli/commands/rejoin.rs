@@ -2,6 +2,8 @@
 //!
 //! Nothing moves before a voter has granted the new identity. Then the old certificate goes first and the new one comes last, so
 //! that no interruption leaves a node that starts with one identity and the other's storage.
+//!
+//! The node starts with empty storage, since its log may hold entries that the recovered realm never had.
 
 use super::ownership::owned_data_dir;
 use super::{CliError, eprint_line, join, print_line};

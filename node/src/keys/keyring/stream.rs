@@ -1,5 +1,8 @@
 //! Encrypts a sequence of messages for one wrap key: an HPKE context (RFC 9180, section 5.2). A message opens only in
 //! its position, and only after all earlier ones were opened.
+//!
+//! A node verifies its new backup by reading its own messages, so the file needs no second recipient. That does not show
+//! that anybody has the private key.
 
 use super::wrap::{EntropyRng, KemEncappedKey, WrapKey, WrapPublicKey};
 use hpke::aead::{AeadCtxR, AeadCtxS, ChaCha20Poly1305};

@@ -4,6 +4,8 @@
 //! A challenge is a timestamp and a keyed hash of that timestamp and a scope: one step of a run, or one search. So
 //! nodes store nothing, and any node can verify it. It is valid only in its scope, where passing a second time gains
 //! nothing.
+//!
+//! A service would learn of each visitor, and pictures exclude people.
 
 use super::{ActivityHandler, PreviewContext};
 use crate::attempt::limits;

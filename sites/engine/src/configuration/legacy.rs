@@ -255,7 +255,8 @@ async fn open_container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, Lega
 }
 
 /// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
-/// with a fence that is ahead of the realm's log.
+/// with a fence that is ahead of the realm's log. Removing works from any node outside the DMZ, and also where
+/// the fence's term is too high for the leader to overwrite.
 struct MirrorRebuild {
     container: Arc<dyn StorageContainer>,
     points: Vec<PointRemoval>,

@@ -1,4 +1,6 @@
 //! Keeps the record of the configured groups and OUs: their ids, present names and members.
+//!
+//! The record is outside the configuration, so that a rename creates no revision and outdates no exported files.
 
 use crate::error::AppError;
 use crate::notify::{alerts, promise};

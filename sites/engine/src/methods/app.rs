@@ -68,7 +68,7 @@ impl MethodDialogue for AppMethod {
                 .into_iter()
                 .find_map(match_code)
         };
-        // The same digits are another guess in the next time step.
+        // The same digits are another guess in the next time step, or a replayed form would be a free guess every 30 seconds.
         let time_step = totp::step_at(now).to_string();
         claim
             .consume_credential(

@@ -3,6 +3,9 @@
 //! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who ever had a factor gets
 //! none before they have shown one in this run, or a passcode, unless the realm has voided their only one; where a passkey is demanded
 //! and they have one, no other factor counts; a weaker proof never creates a stronger one.
+//!
+//! A check in each activity would be forgotten in the next one. The guard reads the directory at each such request of a
+//! user. For administrators, operators and tokens it checks no role, so the calling code must.
 
 pub mod decision;
 

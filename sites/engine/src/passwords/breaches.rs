@@ -1,6 +1,8 @@
 //! The rule against breached passwords. Passwords are checked against this node's own list and never sent to a service outside.
 //!
 //! If the node cannot read its list, it accepts no password under the rule, and administrators cannot turn the rule on.
+//!
+//! Such a node keeps serving, or one edit could take a whole realm off its balancer.
 
 use crate::app::App;
 use crate::error::AppError;

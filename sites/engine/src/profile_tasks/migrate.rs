@@ -1,5 +1,8 @@
 //! Moves profiles to the present attribute and seals them under the present data key.
 //! Readers find every profile at every moment: they look in both attributes and open what older keys seal.
+//!
+//! One audit record covers 64 profiles, so that a migration does not push out all other records. It may name users whose
+//! change then failed.
 
 use super::{
     ProfileOutcome, ProfileTaskError, ProgressListener, TaskContext, UserProblem, count_users, logon_name,
