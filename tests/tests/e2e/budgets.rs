@@ -30,6 +30,20 @@ const PRICES: [(&str, [i32; 4]); 5] = [
 
 pub(crate) type Costs = Vec<(&'static str, [i32; 4])>;
 
+pub(crate) struct Measurement {
+    pub(crate) costs: Costs,
+    /// For each job, whether it met the check of a session.
+    met_check: Vec<bool>,
+}
+
+impl Measurement {
+    /// A page reuses what a check of its session has just read, so its cost in that run is less than its own.
+    pub(crate) fn to_budgets(&self) -> Costs {
+        let jobs = self.costs.iter().zip(budgets()).zip(&self.met_check);
+        jobs.map(|((cost, budget), met_check)| if *met_check { budget } else { *cost }).collect()
+    }
+}
+
 fn budgets() -> Costs {
     let parse = |line: &'static str| {
         let (numbers, job) = line.split_once(" | ")?;
@@ -138,8 +152,8 @@ fn text_of(page: &str, start: &str) -> Option<String> {
     Some(page.split_once(start)?.1.split_once('>')?.1.split_once('<')?.0.to_owned())
 }
 
-/// The cost of each job. A page's work may end after its answer, and is found by the id of its request.
-fn read_costs(log: &str) -> Vec<[i32; 4]> {
+/// A page's work may end after its answer, and is found by the id of its request.
+fn read_costs(log: &str) -> Measurement {
     let id_of = |line: &str| Some(line.split_once("request{id=")?.1.get(..36)?.to_owned());
     let probes: BTreeSet<_> =
         log.lines().filter(|line| line.contains("operation=\"probe\"")).filter_map(id_of).collect();
@@ -170,15 +184,19 @@ fn read_costs(log: &str) -> Vec<[i32; 4]> {
     }
     let worst = std::array::from_fn(|index| session_checks.iter().map(|cost| cost[index]).max().unwrap());
     assert_eq!(worst, [0, 0, SESSION_CHECK, 0], "the cost of a check of a session");
-    costs
-        .into_iter()
-        .skip(1)
-        .map(|[commits, reads, ldap, listings]| [commits, reads, ldap, listings.min(1)])
-        .collect()
+    let jobs = budgets().into_iter().zip(costs.into_iter().skip(1));
+    Measurement {
+        costs: jobs
+            .map(|((job, _), [commits, reads, ldap, listings])| {
+                (job, [commits, reads, ldap, listings.min(1)])
+            })
+            .collect(),
+        met_check: session_checks.iter().skip(1).map(|cost| *cost != [0; 4]).collect(),
+    }
 }
 
 /// Plays all jobs in a domain with this many users.
-pub(crate) async fn measure(users: usize) -> Costs {
+pub(crate) async fn measure(users: usize) -> Measurement {
     let world = World::start_with_own_domain().await;
     let mail_server = SmtpServer::start(world.dir.path(), ports::block(1).unwrap()).await.unwrap();
     let node = world.leader(1).await;
@@ -236,14 +254,13 @@ pub(crate) async fn measure(users: usize) -> Costs {
     let log = world.dir.path().join(format!("realm/node-{node}.log"));
     world.realm.cluster.stop().await.unwrap();
     world.domain.stop().await.unwrap();
-    let costs: Costs =
-        budgets.iter().map(|(job, _)| *job).zip(read_costs(&std::fs::read_to_string(log).unwrap())).collect();
+    let measurement = read_costs(&std::fs::read_to_string(log).unwrap());
     assert!(
-        (0..4).all(|index| costs.iter().any(|(_, cost)| cost[index] > 0)),
+        (0..4).all(|index| measurement.costs.iter().any(|(_, cost)| cost[index] > 0)),
         "the log's words have changed"
     );
     assert!(faults.is_empty(), "{faults}");
-    costs
+    measurement
 }
 
 pub(crate) fn assert_within(costs: &Costs, budgets: &Costs) {
@@ -259,5 +276,5 @@ pub(crate) fn assert_within(costs: &Costs, budgets: &Costs) {
 
 #[tokio::test]
 async fn each_job_keeps_to_its_budget() {
-    assert_within(&measure(200).await, &budgets());
+    assert_within(&measure(200).await.costs, &budgets());
 }

@@ -222,10 +222,9 @@ async fn connect(world: World) -> Company {
 }
 
 async fn set_up() -> Company {
-    let world = World::start_with_own_domain().await;
-    world.domain.crowd(USERS).await.unwrap();
-    world.domain.modify(&groups_ldif()).await.unwrap();
-    let company = connect(world).await;
+    let company = connect(World::start_with_own_domain().await).await;
+    company.world.domain.crowd(USERS).await.unwrap();
+    company.world.domain.modify(&groups_ldif()).await.unwrap();
     // A plan waits for the first listing, and `reconfigure` has a deadline for small domains.
     company.run(1, &["policy", "users"]).await;
     company.world.reconfigure(1, |config| set_policies(config, 1)).await;
@@ -234,8 +233,8 @@ async fn set_up() -> Company {
 
 #[tokio::test]
 async fn no_job_costs_more_than_in_a_small_domain() {
-    let small = crate::budgets::measure(200).await;
-    let [large, small] = [crate::budgets::measure(USERS).await, small].map(|mut costs| {
+    let small = crate::budgets::measure(200).await.to_budgets();
+    let [large, small] = [crate::budgets::measure(USERS).await.costs, small].map(|mut costs| {
         costs.retain(|(job, _)| !crate::budgets::is_listing(job));
         costs
     });
