@@ -4909,7 +4909,7 @@ components:
       additionalProperties: false
       required: [accounts, id]
       properties:
-        accounts: {type: array, items: {type: object, additionalProperties: false, required: [name, since, status, subject], properties: {name: {type: [string, 'null']}, since: {$ref: '#/components/schemas/Time'}, status: {type: string, description: '`disabled` includes the members of a group or OU of leavers who have expired or whom no policy serves.', x-extensible-enum: [disabled, missing]}, subject: {type: string}}}}
+        accounts: {type: array, items: {type: object, additionalProperties: false, required: [name, since, status, subject], properties: {member_of: {$ref: '#/components/schemas/Names', description: 'The groups and OUs of leavers that the account is in.'}, name: {type: [string, 'null']}, since: {$ref: '#/components/schemas/Time'}, status: {type: string, description: '`enabled`: it has expired or no policy serves it, or it is back since the last run. `unknown`: a directory is slow or down; ask again.', x-extensible-enum: [disabled, missing, enabled, unknown]}, subject: {type: string}}}}
         id: {type: string, description: 'Changes with the accounts.'}
     AskedTask:
       type: object
