@@ -37,10 +37,15 @@ pub(crate) struct Measurement {
 }
 
 impl Measurement {
-    /// A page reuses what a check of its session has just read, so its cost in that run is less than its own.
+    /// A page reuses what a check of its session has just read, so in that run it sends fewer LDAP requests than on its own.
     pub(crate) fn to_budgets(&self) -> Costs {
-        let jobs = self.costs.iter().zip(budgets()).zip(&self.met_check);
-        jobs.map(|((cost, budget), met_check)| if *met_check { budget } else { *cost }).collect()
+        let mut costs = self.costs.clone();
+        for (((_, cost), (_, budget)), met_check) in costs.iter_mut().zip(budgets()).zip(&self.met_check) {
+            if *met_check {
+                cost[2] = budget[2].min(cost[2] + SESSION_CHECK);
+            }
+        }
+        costs
     }
 }
 

@@ -222,9 +222,10 @@ async fn connect(world: World) -> Company {
 }
 
 async fn set_up() -> Company {
-    let company = connect(World::start_with_own_domain().await).await;
-    company.world.domain.crowd(USERS).await.unwrap();
-    company.world.domain.modify(&groups_ldif()).await.unwrap();
+    let world = World::start_with_own_domain().await;
+    world.domain.crowd(USERS).await.unwrap();
+    world.domain.modify(&groups_ldif()).await.unwrap();
+    let company = connect(world).await;
     // A plan waits for the first listing, and `reconfigure` has a deadline for small domains.
     company.run(1, &["policy", "users"]).await;
     company.world.reconfigure(1, |config| set_policies(config, 1)).await;
